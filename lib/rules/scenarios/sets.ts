@@ -1,3 +1,4 @@
+import { groupBy } from '../../common/collections.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
@@ -238,20 +239,15 @@ function toRequests(
   buildMerge: SetScenarioSpec['buildMerge'],
 ): ClientRequest[] {
   const drawIsMerged = drawOperationMix(rng, [false, false, true])
-  const batches = new Map<string, ElementUpdate[]>()
+  const merged: ElementUpdate[] = []
   const requests: ClientRequest[] = []
   for (const update of updates) {
     const { at, node, type, element, client } = update
-    if (buildMerge && drawIsMerged()) {
-      const batchKey = `${at} ${node}`
-      const batch = batches.get(batchKey) ?? []
-      batches.set(batchKey, [...batch, update])
-    } else {
-      requests.push({ at, node, ...(client && { client }), body: { type, element } })
-    }
+    if (buildMerge && drawIsMerged()) merged.push(update)
+    else requests.push({ at, node, ...(client && { client }), body: { type, element } })
   }
-  for (const batch of batches.values()) {
-    const { at, node } = batch[0] as ElementUpdate
+  for (const batch of groupBy(merged, ({ at, node }) => `${at} ${node}`).values()) {
+    const { at, node } = batch[0]
     const select = (wanted: string) =>
       batch.flatMap(({ type, element }) => (type === wanted ? [element] : []))
     if (buildMerge) requests.push({ at, node, body: buildMerge(select('add'), select('remove')) })

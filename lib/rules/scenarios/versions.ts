@@ -9,7 +9,7 @@ import {
 } from '../../simulator/protocol/version-vector.ts'
 import type { ObserverConfig, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
-import type { ConflictMode } from '../checks/store/versions.ts'
+import type { ConflictMode, VersionedValue } from '../checks/store/versions.ts'
 import type { PlanSetup } from './define-plans.ts'
 
 export const versionsContract: Contract = {
@@ -59,7 +59,6 @@ export function repairContexts(plan: Plan): Plan {
 }
 
 type RequestMeta = { at: number; client: string; node: string }
-type Version = { vc: VersionVector; value: Json }
 
 /**
  * Builds client operations for a version-vector store; call its methods in time order. It models the state of a
@@ -68,7 +67,7 @@ type Version = { vc: VersionVector; value: Json }
 export class VersionedWorkload {
   readonly nodes: readonly string[]
   readonly operations: PlannedOperation[] = []
-  readonly #versions = new Map<string, Version[]>()
+  readonly #versions = new Map<string, VersionedValue[]>()
   readonly #keys = new Set<string>()
   #clientCount = 0
 
@@ -125,7 +124,8 @@ export class VersionedWorkload {
   /** Updates the model as if these nodes had converged. */
   assumeSynced(nodes: readonly string[] = this.nodes): void {
     for (const key of this.keys) {
-      const merged = findMaximalVersions(deduplicate(nodes.flatMap((node) => this.#get(node, key))))
+      const versions = new Set(nodes.flatMap((node) => this.#get(node, key)))
+      const merged = findMaximalVersions([...versions])
       for (const node of nodes) this.#set(node, key, merged)
     }
   }
@@ -139,18 +139,11 @@ export class VersionedWorkload {
     return `c${101 + this.#clientCount++}`
   }
 
-  #get(node: string, key: string): Version[] {
+  #get(node: string, key: string): VersionedValue[] {
     return this.#versions.get(`${node} ${key}`) ?? []
   }
 
-  #set(node: string, key: string, versions: Version[]): void {
+  #set(node: string, key: string, versions: VersionedValue[]): void {
     this.#versions.set(`${node} ${key}`, versions)
   }
-}
-
-function deduplicate(versions: Version[]): Version[] {
-  const byVector = new Map(
-    versions.map((version) => [JSON.stringify(Object.entries(version.vc).sort()), version]),
-  )
-  return [...byVector.values()]
 }

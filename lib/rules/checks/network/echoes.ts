@@ -2,6 +2,7 @@ import { formatValue, pluralize } from '../../../common/format.ts'
 import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
+import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
@@ -63,21 +64,15 @@ function indexArrivals(
   workload: SetWorkload,
   forwards: ValueForward[],
 ): Map<string, EventOf<'deliver'>[]> {
-  const entries: { key: string; deliveries: EventOf<'deliver'>[] }[] = []
-  for (const [value, writes] of findWrites(run, workload)) {
-    for (const { node, sent } of writes)
-      entries.push({ key: `${node} ${valueKey(value)}`, deliveries: sent.deliveries })
-  }
-  for (const { forward, values } of forwards) {
-    for (const value of values)
-      entries.push({ key: `${forward.event.dest} ${valueKey(value)}`, deliveries: forward.deliveries })
-  }
   const arrivals = new Map<string, EventOf<'deliver'>[]>()
-  for (const { key, deliveries } of entries) {
+  function add({ event, deliveries }: SentMessage, value: Value) {
+    const key = `${event.dest} ${valueKey(value)}`
     const existing = arrivals.get(key)
     if (existing === undefined) arrivals.set(key, [...deliveries])
     else existing.push(...deliveries)
   }
+  for (const [value, writes] of findWrites(run, workload)) for (const { sent } of writes) add(sent, value)
+  for (const { forward, values } of forwards) for (const value of values) add(forward, value)
   for (const list of arrivals.values()) list.sort((a, b) => b.id - a.id)
   return arrivals
 }

@@ -1,14 +1,14 @@
 import { formatList, pluralize } from '../../../common/format.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
-import { type Finding, fail, holds } from '../finding.ts'
-import { distancesFrom, Forest } from '../network/graph.ts'
+import { type Finding, fail, holds, skip } from '../finding.ts'
+import { buildAdjacency, distancesFrom, Forest } from '../network/graph.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { checkNeighborLists, describeTreeInfo, getReportedNeighbors } from './tree-info.ts'
 
 // These checks inspect the overlay that nodes report in `tree_info` replies. They ignore nodes that weren't queried.
 
-const noReports: Finding = { kind: 'skipped', skipReason: 'No node replied to "tree_info".' }
+const noReports = skip('no node replied to "tree_info"')
 
 /** Requires a single, stable tree that connects all nodes. */
 export function checkSpanningTree(run: Run): Finding {
@@ -132,16 +132,11 @@ export function checkDiameter(run: Run): Finding {
 }
 
 function toUndirectedGraph(reported: Map<string, string[]>): Topology {
-  const edges: Topology = Object.create(null)
-  for (const [node, neighbors] of reported) {
-    edges[node] ??= []
-    for (const other of neighbors) {
-      edges[other] ??= []
-      edges[node]?.push(other)
-      edges[other]?.push(node)
-    }
-  }
-  return edges
+  const nodes = [...reported].flatMap(([node, neighbors]) => [node, ...neighbors])
+  const edges = [...reported].flatMap(([node, neighbors]) =>
+    neighbors.map((other): [string, string] => [node, other]),
+  )
+  return buildAdjacency(nodes, edges)
 }
 
 /** A node's first report. With `wrongPeer`, the step blames the node's link to that peer. */

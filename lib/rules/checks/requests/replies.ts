@@ -3,7 +3,7 @@ import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { FieldKinds } from '../../../simulator/protocol/contract.ts'
 import { type Body, isHeader, isRecord, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds, type Violation } from '../finding.ts'
+import { type Finding, fail, failRequest, holds, type Violation } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { describeWaitChain } from '../spread-patterns/describe.ts'
 import { findWaitChain } from '../spread-patterns/wait-chain.ts'
@@ -68,11 +68,9 @@ export function findLateReply({ sent: { reply }, timedOutAt }: Operation): SentM
 }
 
 export function explainUnmatchedReply(operation: Operation): Violation {
-  return fail({
+  return failRequest(operation, {
     reason: 'unmatched-reply',
     message: `${operation.node}'s reply to "${operation.request.type}" lacks the right "in_reply_to", so ${operation.client} ignored it.`,
-    at: operation.invokedAt,
-    steps: [step.requested(operation), step.replied(operation)],
   })
 }
 
@@ -116,13 +114,11 @@ function checkReply(run: Run, operation: Operation, schema: ReplySchema): Findin
   }
   const error = validateBody(body, schema)
   if (error === undefined) return holds
-  return fail({
+  return failRequest(operation, {
     reason: error.reason,
     message: `${node}'s reply to "${request.type}" ${error.detail}.`,
-    at,
     actual: error.actual,
     skipsLaterChecks: afterMalformedReply,
-    steps: [step.requested(operation), step.replied(operation)],
   })
 }
 

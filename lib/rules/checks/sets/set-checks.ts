@@ -1,7 +1,7 @@
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { describeTrigger, isTrigger } from '../deviation.ts'
-import { type Finding, fail, holds } from '../finding.ts'
+import { type Finding, fail, holds, skip } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { findSettledIntervals } from '../settled-intervals.ts'
 import type { StateRow } from '../state-comparison.ts'
@@ -88,7 +88,7 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   )
   const faultEnds = [plan.faultFreeAt ?? 0, ...run.partitions.map(({ to }) => to)]
   const deadline = Math.max(...updateTimes, ...faultEnds) + spec.convergeWithinMs
-  if (plan.until < deadline) return { kind: 'skipped', skipReason: 'The run ended before the deadline.' }
+  if (plan.until < deadline) return skip('the run ended before the deadline')
   return checkAgreement(run, elements, deadline)
 }
 

@@ -3,7 +3,7 @@ import type { Value } from '../../../simulator/protocol/message.ts'
 import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds } from '../finding.ts'
+import { type Finding, fail, holds, skip } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findUnremovedWrites, findWrites } from './set-workload.ts'
@@ -32,9 +32,7 @@ export function checkAckedWritesVisible(run: Run, workload: SetWorkload): Findin
   const writes = findAckedWrites(run, workload)
   const missing = writes.find(({ isVisible }) => !isVisible)
   if (missing === undefined)
-    return writes.length > 0
-      ? holds
-      : { kind: 'skipped', skipReason: 'No acknowledged value was left to check.' }
+    return writes.length > 0 ? holds : skip('no acknowledged value was left to check')
   const { value, operation, visibleValues } = missing
   const { node, invokedAt, reply } = operation
   return fail({

@@ -93,9 +93,7 @@ export function findNextExchange(
 ): SentMessage[] {
   const { from, to, until, reachableAt = 0 } = link
   const findArrivals = (src: string, dest: string) =>
-    run
-      .messages({ from: src, to: dest, until })
-      .filter((message) => message.event.at >= reachableAt && hasArrived(message))
+    run.messages({ from: src, to: dest, since: reachableAt, until }).filter(hasArrived)
   const getArrivalId = ({ deliveries }: SentMessage) => deliveries.find(({ id }) => id > afterId)?.id ?? 0
   const outgoing = findArrivals(from, to).filter(({ event }) => event.id > afterId)
   // Prefer a message that had room for the value. If nodes pull, the sender's own requests say nothing about what it offered.

@@ -2,7 +2,7 @@ import { formatValue } from '../../../common/format.ts'
 import { type Body, isClient, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds } from '../finding.ts'
+import { type Finding, fail, holds, skip } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findRemovals } from './set-workload.ts'
@@ -36,11 +36,7 @@ const lawDescriptions = {
 /** Requires isolated replicas with the same updates to have the same state, regardless of order, grouping or repeats. */
 export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
   const { violation, compared } = findMergeViolation(run, laws)
-  if (!compared)
-    return {
-      kind: 'skipped',
-      skipReason: 'No two isolated replicas acknowledged the same updates.',
-    }
+  if (!compared) return skip('no two isolated replicas acknowledged the same updates')
   if (violation === undefined) return holds
   const { first, second } = violation
   const law = findViolatedLaw(violation)

@@ -3,7 +3,7 @@ import type { Body, Json, Value } from '../../../simulator/protocol/message.ts'
 import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds } from '../finding.ts'
+import { type Finding, fail, holds, skip } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { checkCausalPaths } from './causal-paths.ts'
@@ -69,12 +69,10 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
     if (missing.length > 0) lost.push({ value, missing, write })
   }
   const [first] = lost
-  if (!isCheckable) {
-    const skipReason =
-      `No ${formatWriteTypes(workload)} was acknowledged, ` +
-      `and no "${workload.readType}" returned a value.`
-    return { kind: 'skipped', skipReason }
-  }
+  if (!isCheckable)
+    return skip(
+      `no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.readType}" returned a value`,
+    )
   if (first === undefined) return holds
   const { value, missing, write } = first
   const isAcked = isAcknowledged(write)
