@@ -52,8 +52,6 @@ export function* timestampsFollowClock(run: Run) {
   }
 }
 
-export const storesOnlyReceivedValues = (run: Run) => checkCausalPaths(run, getWritesByEntry(run))
-
 export function* converges(run: Run, withinMs = convergeWithinMs) {
   const intervals = listQuietIntervals(run.plan, withinMs).filter(({ deadline }) => deadline <= run.endsAt)
   // A crash is early if it follows a write without a quiet interval in which that write could spread.
