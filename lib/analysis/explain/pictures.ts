@@ -5,6 +5,7 @@ import type { CheckResult } from '../../report/report.ts'
 import { getReportedNeighbors } from '../../rules/checks/overlay/tree-info.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { toMicros } from '../../simulator/cluster/event-queue.ts'
+import { isOpenAt } from '../../simulator/trace/replica-state.ts'
 import type { Subject } from './subject.ts'
 import { maxPictureRows } from './tally.ts'
 
@@ -44,10 +45,7 @@ function buildSequence(
   const nodes = run.nodes.filter((node) => involved.has(node)).sort(compareNaturally)
   if (!hasOutcome) return { kind: 'sequence', nodes }
   const states = nodes.map((node) => {
-    const hasAt = (at: number) =>
-      run.replicas
-        .spansOf(node, value)
-        .some(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
+    const hasAt = (at: number) => run.replicas.spansOf(node, value).some((span) => isOpenAt(span, at))
     const has = hasAt(endsAt)
     const isDown =
       run.events('crash', 'start').findLast((event) => event.node === node && event.at <= endsAt)?.kind ===

@@ -2,6 +2,7 @@ import { formatJson } from '../../common/format.ts'
 import { isClient, type Value } from '../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../simulator/trace/event.ts'
 import type { PresenceSpan } from '../../simulator/trace/replica-state.ts'
+import { isOpenAt } from '../../simulator/trace/replica-state.ts'
 
 /** Which nodes had which values over the course of a run. Times are simulated ms, in ascending order. */
 export type Propagation = {
@@ -46,7 +47,7 @@ export function presenceAt(
   // A large table calls this 50,000 times per frame, and `findLast` is several times slower than a loop.
   for (let index = intervals.length - 1; index >= 0; index--) {
     const interval = intervals[index] as PresenceSpan
-    if (interval.from <= at && at < interval.to) return interval
+    if (isOpenAt(interval, at)) return interval
   }
   return undefined
 }

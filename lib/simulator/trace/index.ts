@@ -15,6 +15,7 @@ export type { EventOf, TraceEvent } from './event.ts'
 export { getBodyBytes, getContentKey } from './lazy-body.ts'
 export { envelopeBytes, getMessageBytes } from './metrics.ts'
 export type { Fault, Latency, ObserverConfig, PlanDraft, Topology } from './plan.ts'
+export { isOpenAt } from './replica-state.ts'
 export { getStartMs, getTimerStartMs } from './start-times.ts'
 export {
   containsValue,

@@ -58,6 +58,9 @@ export function closeSpan(replicas: ValueReplicas | undefined, event: EventOf<'f
   replicas?.holders.delete(event.node)
 }
 
+/** Whether the node had the span's value at the end of this instant. */
+export const isOpenAt = ({ from, to }: PresenceSpan, at: number) => from <= at && at < to
+
 /** Whether the node had the span's value just after this event. */
 export function isOpenAfter({ startEvent, endEvent }: PresenceSpan, eventId: number): boolean {
   return startEvent.id <= eventId && (endEvent === undefined || eventId < endEvent.id)

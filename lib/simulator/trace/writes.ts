@@ -2,9 +2,6 @@ import { canonicalJson } from '../protocol/canonical-json.ts'
 import type { Json } from '../protocol/message.ts'
 import type { Operation, TraceIndex } from './trace-index.ts'
 
-/** A key-value store's request types. Writes have `key` and `value`, and reads have `key`. */
-export type StoreRequestTypes = { writeType: string; readType: string }
-
 /** `id` orders events that have the same timestamp. */
 export type TracePoint = { id: number; at: number }
 
@@ -20,8 +17,8 @@ export type StoreWrite = {
   acknowledged: TracePoint | undefined
 }
 
-/** Returns writes in arrival order. */
-export function findStoreWrites(index: TraceIndex, { writeType }: StoreRequestTypes): StoreWrite[] {
+/** Returns the requests of this type, which have a `key` and a `value`, in arrival order. */
+export function findStoreWrites(index: TraceIndex, writeType: string): StoreWrite[] {
   const writes = index.operations.flatMap((operation): StoreWrite[] => {
     const { request, node, sent, reply } = operation
     const [received] = sent.deliveries

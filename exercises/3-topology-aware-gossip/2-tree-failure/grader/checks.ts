@@ -7,7 +7,7 @@ import {
   findWrites,
   broadcastWorkload as workload,
 } from '#sets'
-import { containsValue, isAcknowledged, type Operation, type SentMessage, type Value } from '#trace'
+import { containsValue, isAcknowledged, isOpenAt, type Operation, type SentMessage, type Value } from '#trace'
 
 /** The time a node has to ack a value when no node fails. */
 const ackDeadlineMs = 500
@@ -226,11 +226,7 @@ function* findLateValues(run: Run, getDeadline: (node: string, writtenAt: number
     const late = run.nodes.flatMap((node) => {
       const deadline = getDeadline(node, write.invokedAt)
       if (deadline === undefined || deadline > run.endsAt) return []
-      const hadValue = run.replicas
-        .spansOf(node, value)
-        .some(
-          ({ startEvent, endEvent }) => startEvent.at <= deadline && deadline < (endEvent?.at ?? Infinity),
-        )
+      const hadValue = run.replicas.spansOf(node, value).some((span) => isOpenAt(span, deadline))
       return hadValue ? [] : { node, deadline }
     })
     for (const [deadline, group] of groupBy(late, ({ deadline }) => deadline))

@@ -121,7 +121,7 @@ export function* removalsConverge(run: Run) {
 }
 
 const findSpansAfter = (run: Run, node: string, value: Value, time: number) =>
-  run.replicas.spansOf(node, value).filter(({ endEvent }) => !endEvent || endEvent.at > time)
+  run.replicas.spansOf(node, value).filter(({ to }) => to > time)
 
 /** The tombstones that clients merged, each with the delivery of its ack. */
 export const findMergedTombstones = (run: Run) =>

@@ -112,9 +112,7 @@ export const challenges: Challenge[] = [
 ]
 
 const findAckedWrites = (run: Run) =>
-  findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' }).filter(
-    ({ acknowledged }) => acknowledged,
-  )
+  findStoreWrites(run.index, 'write').filter(({ acknowledged }) => acknowledged)
 
 function losesToOlderWrite(run: Run) {
   const writes = findAckedWrites(run)

@@ -9,6 +9,7 @@ import {
 } from '#scenarios'
 import { finalRead, readResult } from '../../../shared/metrics.ts'
 import { baseWorkload } from '../../../shared/sets.ts'
+import { observeKeys } from '../../../shared/stores.ts'
 import { contract } from './scenarios.ts'
 
 /** Blue is written after red, but the slow clock gives it an earlier timestamp. Pink is written after n2 has seen red. */
@@ -33,7 +34,7 @@ export const example: Example = {
 
   plan: () =>
     definePlans({ ...cluster, contract })({
-      observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['color'] },
+      observe: observeKeys('kv_read', ['color']),
       requests: writes.map(({ at, node, value }) => ({
         at,
         node,

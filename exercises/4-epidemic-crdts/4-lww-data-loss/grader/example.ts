@@ -48,7 +48,7 @@ export const problem: Problem = {
   expects: { convergesByEnd: true },
   plan: () => toLwwKvPlan(example.plan()),
   *evaluate(run) {
-    const [milk, tea] = findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' })
+    const [milk, tea] = findStoreWrites(run.index, 'write')
     const discarded = milk && getStoreHistory(run).spansOfEntry(milk.node, milk).at(-1)?.endEvent
     if (!milk || !tea || discarded?.kind !== 'forget') return
     yield fail({

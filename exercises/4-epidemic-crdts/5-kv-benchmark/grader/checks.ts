@@ -46,9 +46,7 @@ export const clockToleranceMs = 2
 const maxEventsShown = 3
 
 /** In order of arrival. */
-export const getWrites = memoizePerRun((run) =>
-  findStoreWrites(run.index, { writeType: 'bench_write', readType: 'bench_read' }),
-)
+export const getWrites = memoizePerRun((run) => findStoreWrites(run.index, 'bench_write'))
 
 const { getKeyWrites, getEntryWrites, findOnlyWrite } = indexWrites(getWrites)
 

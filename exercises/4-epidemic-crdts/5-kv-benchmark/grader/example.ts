@@ -2,6 +2,7 @@ import { type Example, type ExampleMetric, fail, format, type Problem, type Run,
 import { type ClientRequest, definePlans, isolateNode, nodeIds, partition } from '#scenarios'
 import { describeWrite } from '#stores'
 import { type Contract, findStoreWrites } from '#trace'
+import { observeKeys } from '../../../shared/stores.ts'
 import { contract } from './scenarios.ts'
 
 const writeAt = 200
@@ -13,7 +14,7 @@ function planStore(storeContract: Contract, writeType: string, readType: string,
     latency: { kind: 'constant', ms: 10 },
     // Keeps the table's timestamps short.
     epochMs: 10_000,
-    observe: { request: { type: readType }, reply: `${readType}_ok`, field: 'value', keys: ['color'] },
+    observe: observeKeys(readType, ['color']),
     faults: [partition('n3 isolated', 100, 1600, isolateNode(nodeIds(3), 'n3'))],
     requests: [
       { at: writeAt, node: 'n1', body: { type: writeType, key: 'color', value: 'red' } },
@@ -65,7 +66,7 @@ export const problem: Problem = {
   plan: () =>
     planStore({ write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } }, 'write', 'kv_read', []),
   *evaluate(run) {
-    const [write] = findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' })
+    const [write] = findStoreWrites(run.index, 'write')
     const [read] = run.requests('kv_read')
     const last = findCatchUp(run)
     if (!write || !last || read?.reply?.body.type !== 'error') return

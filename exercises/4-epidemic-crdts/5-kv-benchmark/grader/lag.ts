@@ -4,6 +4,7 @@ import { failRequest, format, type Run, subjects } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import { describeWrite, formatKeyValue, getStoreHistory, type StoreEntry } from '#stores'
 import type { StoreWrite } from '#trace'
+import { isOpenAt } from '#trace'
 import { clockToleranceMs, findOnlyWrite, getKeyWrites } from './checks.ts'
 
 const maxLagMs = 2000
@@ -92,9 +93,7 @@ export function* neverUnderstatesLag(run: Run) {
 function listMissingWrites(run: Run, node: string, at: number) {
   const history = getStoreHistory(run)
   const missing = history.observedKeys.flatMap((key) => {
-    const stored = history
-      .spans(node, key)
-      .findLast(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
+    const stored = history.spans(node, key).findLast((span) => isOpenAt(span, at))
     const writes = stored ? listWritesThatBeat(run, stored) : getKeyWrites(run, key)
     return writes.flatMap((write) =>
       write.acknowledged ? { write, acknowledgedAt: write.acknowledged.at, stored } : [],

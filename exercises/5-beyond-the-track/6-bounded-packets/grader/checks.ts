@@ -11,8 +11,15 @@ import {
   step,
   sum,
 } from '#checks'
-import { checkCausalPaths, describeWrite, formatKeyValue, getStoreHistory, getWritesByEntry } from '#stores'
-import { createClockReader, formatStoreEntry, getMessageBytes, type Json, type StoreWrite } from '#trace'
+import { describeWrite, formatKeyValue, getStoreHistory } from '#stores'
+import {
+  createClockReader,
+  formatStoreEntry,
+  getMessageBytes,
+  isOpenAt,
+  type Json,
+  type StoreWrite,
+} from '#trace'
 import { explainMissing } from './explain.ts'
 import {
   convergeWithinMs,
@@ -130,8 +137,7 @@ function createStateReader(run: Run, { deadline, until }: QuietInterval): (key: 
   const reads = groupBy(settledReads, ({ request }) => request.key)
   const observe = (node: string, key: string): KeyState[] => {
     const spans = history.spans(node, key)
-    const findSpanAt = (at: number) =>
-      spans.find(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
+    const findSpanAt = (at: number) => spans.find((span) => isOpenAt(span, at))
     const changeTimes = spans
       .flatMap(({ endEvent }) => (endEvent?.kind === 'forget' ? endEvent.at : []))
       .filter((at) => deadline < at && at < until)

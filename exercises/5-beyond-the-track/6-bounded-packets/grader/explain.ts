@@ -129,7 +129,7 @@ function describeHolder(run: Run, missing: MissingWrite, crash: EventOf<'crash'>
   const holder = run.nodes.find((other) =>
     history
       .spansOfEntry(other, write)
-      .some(({ startEvent, endEvent }) => startEvent.id < crash.id && (endEvent?.at ?? Infinity) > deadline),
+      .some(({ startEvent, to }) => startEvent.id < crash.id && to > deadline),
   )
   if (holder === undefined) return []
   const isRecent = ({ event }: SentMessage) => event.id > crash.id && event.at <= deadline

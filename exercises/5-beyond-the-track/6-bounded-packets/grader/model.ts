@@ -41,7 +41,7 @@ export type TimedWrite = StoreWrite & { ts: number }
 
 /** The acknowledged writes, in order of arrival. */
 export const getWrites = memoizePerRun((run: Run) =>
-  findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' }).flatMap((write): TimedWrite[] =>
+  findStoreWrites(run.index, 'write').flatMap((write): TimedWrite[] =>
     write.acknowledged ? [{ ...write, ts: Number(write.operation.reply?.body.ts) }] : [],
   ),
 )

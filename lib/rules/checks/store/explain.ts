@@ -78,7 +78,7 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
   if (node === write.node) return [notStored]
   const holders = getStoreHistory(run)
     .allSpans.filter((other) => other.entryId === value && other.startEvent.at <= deadline)
-    .filter(({ endEvent }) => endEvent === undefined || endEvent.at > deadline)
+    .filter(({ to }) => to > deadline)
     .map(({ startEvent }) => startEvent)
   if (token === undefined) {
     const carrier = findLikelyCarrier(run, write, node, deadline)

@@ -38,7 +38,7 @@ export function findVersionedWrites(run: IndexedTrace): VersionedWrite[] {
   const isLww = isLwwMode(run)
   // Each client writes through a single node, so that node can number the client's writes to each key.
   const counters = new Map<string, number>()
-  return findStoreWrites(run.index, { writeType: 'vv_write', readType: 'vv_read' })
+  return findStoreWrites(run.index, 'vv_write')
     .filter(({ operation }) => operation.reply?.body.type !== 'error')
     .map((write) => {
       const { request, client, reply } = write.operation

@@ -1,6 +1,7 @@
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
+import { isOpenAt } from '../../../simulator/trace/replica-state.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
@@ -70,12 +71,7 @@ function checkPart(run: Run, workload: SetWorkload, withinMs: number, part: RunP
   const getDeadline = (node: string) => Math.max(lastAckAt, restartTimes.get(node) ?? 0) + withinMs
   const isLate = (node: string, value: Value) => {
     const deadline = getDeadline(node)
-    return !history
-      .spansOf(node, value)
-      .some(
-        ({ startEvent, endEvent }) =>
-          startEvent.at <= deadline && (endEvent === undefined || endEvent.at > deadline),
-      )
+    return !history.spansOf(node, value).some((span) => isOpenAt(span, deadline))
   }
   const overdue: OverdueValue[] = []
   for (const { value, write } of acknowledged) {

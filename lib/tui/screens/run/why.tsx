@@ -7,6 +7,7 @@ import { renderSlip } from '../../../render/pictures/explanation/slip.ts'
 import { renderGrowth } from '../../../render/pictures/growth.ts'
 import { renderExerciseCommand } from '../../../render/print/report-text.ts'
 import { describeVerdict } from '../../../render/wording/verdict-wording.ts'
+import { describeFatalError } from '../../../report/report.ts'
 import { addSlipToExplanation, addSlipToReport } from '../../../report/slip.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
@@ -69,8 +70,8 @@ function Summary({ run, baseFolder }: WhyPaneProps) {
     )
   }
   if (report?.fatalError) {
-    const { slip, mistakes, endedIn } = addSlipToReport(report, getNameSlip(run))
-    const message = [report.fatalError, ...(endedIn?.circumstances ?? [])].join(' ')
+    const { slip, mistakes } = addSlipToReport(report, getNameSlip(run))
+    const message = describeFatalError(report)
     const frame = report.frame ? sanitize(report.frame).trimEnd().split('\n') : []
     const sections = [
       renderCause(mistakes[0], style),
