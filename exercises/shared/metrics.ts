@@ -9,6 +9,7 @@ import {
   measureTimeToConverge,
   type Run,
 } from '#checks'
+import { isOpenAt } from '#trace'
 
 function listCompleteNodes(run: Run): string[] {
   const missing = listWrittenValues(run).flatMap(({ value }) => run.replicas.nodesMissing(value))
@@ -21,7 +22,7 @@ export const nodesReached: ExampleMetric = {
 }
 
 /**
- * The messages from the first write until the time `before`. Replies are counted separately, as the graders count them.
+ * The messages from the first write until the time `before`. Replies are counted separately.
  * Otherwise, a tree with acks would cost as much as a flood.
  */
 export function messagesUntil(heading: string, before: number): ExampleMetric {
@@ -56,13 +57,10 @@ export const timeToReachAll = createTimeMetric('time to reach all nodes', (run) 
 export const timeAfterHeal = createTimeMetric('time to converge after the heal', measureTimeToConverge)
 export const timeAfterRestart = createTimeMetric('time to catch up after the restart', measureTimeToCatchUp)
 
-/** The values, elements or siblings that a node has at the time `at`, or else when the run ends. It must not have crashed. */
-export function listHeldValues(run: Run, node: string, at = Infinity) {
-  const changes = run.events('learn', 'forget').filter((event) => event.node === node && event.at <= at)
-  const latest = new Map(changes.map((event) => [event.value, event]))
-  return [...latest.values()]
-    .filter(({ kind }) => kind === 'learn')
-    .map(({ value, record }) => record?.value ?? value)
+/** The values, elements or siblings that a node has at the time `at`, or else when the run ends. */
+export function listHeldValues(run: Run, node: string, at = run.endsAt) {
+  const spans = run.replicas.listSpans([node]).filter((span) => isOpenAt(span, at))
+  return spans.map(({ startEvent: { value, record } }) => record?.value ?? value)
 }
 
 export function readResult(heading: string, at?: number): ExampleMetric {

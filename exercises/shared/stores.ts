@@ -9,7 +9,7 @@ import {
 } from '#stores'
 import type { ObserverConfig, StoreWrite, Value } from '#trace'
 
-// Requests, lookups and rules that the key-value stores share.
+// Requests, lookups and rules that the graders of key-value stores share. They're built from the parts in `#stores`.
 
 export const toWriteRequests = (type: string, writes: KeySlot[]): ClientRequest[] =>
   writes.map(({ at, node, key, value }) => ({ at, node, body: { type, key, value } }))

@@ -4,7 +4,7 @@ import type { ReplicaRecord } from '../../simulator/trace/event.ts'
 import type { PresenceSpan } from '../../simulator/trace/replica-state.ts'
 import { isOpenAt } from '../../simulator/trace/replica-state.ts'
 
-/** Which nodes had which values over the course of a run. Times are simulated ms, in ascending order. */
+/** A run's values and nodes, as its tables and pictures need them. Times are simulated ms, in ascending order. */
 export type Propagation = {
   nodes: string[]
   /** In write order, followed by any values that no client wrote. */
@@ -89,7 +89,7 @@ export function listRunningNodes(propagation: Propagation, at: number): string[]
   return propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
 }
 
-/** When the first node stored the value. Latencies count from here, which leaves out the client's own hop. */
+/** When the first node stored the value. */
 export function getOriginTime({ presence, written }: PropagatedValue): number {
   const [intervals] = presence.values()
   return intervals?.[0]?.from ?? written?.at ?? 0

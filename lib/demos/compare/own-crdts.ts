@@ -117,7 +117,7 @@ async function measureConflicts(program: CrdtProgram, seed: number) {
   const agrees = values.every((value) => new Set(result.countVisible([value])).size === 1)
   return {
     kept: agrees ? Math.min(...result.countVisible(values)) : null,
-    agreeMs: agrees ? measureTimeToConverge(result.run) : null,
+    agreeMs: agrees ? measureTimeToConverge(result.run, healAt) : null,
   }
 }
 

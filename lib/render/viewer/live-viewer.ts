@@ -90,9 +90,11 @@ export function getClusterStatus({ network, at }: RunViewerState): ClusterStatus
   return { agreement: getAgreement(network, at), messagesPerOperation: getMessagesPerOperation(network, at) }
 }
 
+/** Like a report's figure, this leaves out the messages of startup. */
 export function getMessagesPerOperation({ index }: NetworkView, at: number): number | undefined {
   const { operations, serverMessages } = index
   const requests = operations.filter(({ client, invokedAt }) => client !== harnessClientId && invokedAt <= at)
-  const messages = countPrefix(serverMessages, ({ event }) => event.at <= at)
+  const startup = countPrefix(serverMessages, ({ event }) => event.at < 0)
+  const messages = countPrefix(serverMessages, ({ event }) => event.at <= Math.max(0, at)) - startup
   return requests.length === 0 ? undefined : messages / requests.length
 }

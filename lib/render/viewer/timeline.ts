@@ -1,7 +1,7 @@
 /**
- * Maps simulated times (`at`, in ms) to playback positions (`position`, from 0 to 1). By default, half of the length is
- * proportional to time, so waits look long. The other half is split evenly between keyframes, so bursts stay
- * readable.
+ * Maps simulated times (`at`, in ms) or slide numbers to playback positions (`position`, from 0 to 1). By default, half of
+ * the length is proportional to time, so waits look long. The other half is split evenly between keyframes, so bursts
+ * stay readable.
  */
 export type Timeline = { position: number; at: number }[]
 

@@ -3,7 +3,7 @@ import { listNodesAsShown } from '../../analysis/table/nodes.ts'
 import { createRunChart } from '../chart/create-chart.ts'
 import { type Playback, type PlaybackAction, reducePlayback } from './playback.ts'
 import { hasHistory } from './table-view.ts'
-import { buildTimeline } from './timeline.ts'
+import { buildTimeline, findAdjacentKeyframe } from './timeline.ts'
 import { goToFailure, type RunViewerState, seek, selectValue } from './viewer-state.ts'
 
 export type RunViewerAction =
@@ -16,6 +16,9 @@ export type RunViewerAction =
 export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): RunViewerState {
   const { network } = viewer
   switch (action.kind) {
+    // Messages move between keyframes, so unlike a slide, the keyframe just passed is a step back.
+    case 'step':
+      return seek(viewer, findAdjacentKeyframe(viewer.timeline, viewer.at, action.by))
     case 'step-row': {
       const rows = { ...toPlayback(viewer), timeline: buildTimeline(action.times) }
       return seek(viewer, reducePlayback(rows, { kind: 'step', by: action.by }).at)

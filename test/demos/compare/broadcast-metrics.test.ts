@@ -3,6 +3,7 @@ import {
   createBytesToConvergeMetric,
   broadcastMetrics as metrics,
 } from '../../../lib/demos/compare/broadcast-metrics.ts'
+import { Run } from '../../../lib/rules/checks/run.ts'
 import {
   measureTimeToConverge,
   measureTrafficRate,
@@ -146,6 +147,20 @@ describe('under faults', () => {
   it("doesn't count nodes that agree because they all lost an acknowledged value", () => {
     const faults: Fault[] = ['n1', 'n2'].map((node) => ({ kind: 'crash', node, at: 3000 }))
     expect(measureTimeToConverge(simulate(storeOnlyProgram, { faults }))).toBeNull()
+  })
+
+  it("times a catch-up even if another node's reads had a value that no client wrote", () => {
+    const { trace } = simulate(gossiper, {
+      faults: [{ kind: 'crash', node: 'n2', at: 4000, restartAt: 4200 }],
+    })
+    trace.events.push({
+      id: trace.events.length,
+      at: trace.end.at,
+      kind: 'learn',
+      node: 'n1',
+      value: 'ghost',
+    })
+    expect(metrics.catchUpTime.measure(new Run(trace))).toBe(310)
   })
 
   it('averages the time from each restart to the round that refills the node', () => {

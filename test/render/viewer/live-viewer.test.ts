@@ -177,6 +177,16 @@ test('a message in flight has not carried its value yet', () => {
   })
 })
 
+test("the messages of startup don't count toward the cost of an operation", () => {
+  const greets: ProgramMain = (node) => {
+    flood(node)
+    node.on('hello', () => {})
+    for (const peer of node.peers) node.send(peer, { type: 'hello' })
+  }
+  const trace = play(greets, { ...floodSetup, startSpreadMs: 500 }, [broadcast('n1', 1), 49])
+  expect(getClusterStatus(open(trace)).messagesPerOperation).toBe(1)
+})
+
 test('steady traffic counts as propagating, and only a stalled value as a difference', () => {
   const traffic = Array.from({ length: 30 }, (_, value) => [broadcast('n1', value), 100]).flat()
   const cut: LiveAction = { kind: 'partition', from: ['n3'] }

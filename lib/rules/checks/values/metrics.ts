@@ -72,7 +72,7 @@ export function measureCoverage(run: Run, nodes = run.liveNodes): number {
 
 /**
  * The time from `from` until the last change to any replica. Null if the run didn't converge: the live nodes differ at
- * the end, or they lack an acknowledged broadcast.
+ * the end, or they lack an acknowledged broadcast. The default start sees no other kind of write, so a CRDT needs `from`.
  */
 export function measureTimeToConverge(run: Run, from = findLastWriteOrRecovery(run)): number | null {
   const heldValues = new Set(run.liveNodes.flatMap((node) => run.replicas.valuesAt(node)))
@@ -94,8 +94,9 @@ function findLastWriteOrRecovery(run: Run): number {
  * only once, after the last write.
  */
 export function measureTimeToCatchUp(run: Run): number | null {
+  const values = listWrittenValues(run).filter(({ value }) => run.replicas.stored.has(value))
   const delays = listRestarts(run).map(({ node, at }) => {
-    const hasEveryValue = run.replicas.valuesAt(node).length === run.replicas.stored.size
+    const hasEveryValue = values.every(({ value }) => run.replicas.has(node, value, { id: Infinity }))
     const lastArrival = run.events('learn').findLast((event) => event.node === node)
     return hasEveryValue && lastArrival ? lastArrival.at - at : Infinity
   })

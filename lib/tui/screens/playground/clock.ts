@@ -1,7 +1,6 @@
 import { toPayloadValue } from '../../../analysis/propagation/propagation.ts'
 import { countPrefix } from '../../../common/collections.ts'
 import { advanceWithTraffic } from '../../../playground/play/requests.ts'
-import { buildViewerHistory } from '../../../render/pictures/history/viewer-history.ts'
 import { advancePlan } from '../../../rules/scenarios/live-plan.ts'
 import { listInFlight, type MessageInFlight } from '../../../rules/scenarios/messages.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
@@ -50,21 +49,20 @@ export function moveClock(play: PlayState, to: number): PlayState {
   return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }
 }
 
-/** Steps by a row of the history. Where there's no such row, as in the present, it steps by an event. */
+/** In a history, steps by a write, a fault or a change of state. Where there's none, as in the present, it steps by an event. */
 export function stepClock(play: PlayState, by: 1 | -1): PlayState {
-  const times = listRowTimes(play)
-  const shownRow = countPrefix(times, (at) => at <= getClock(play)) - 1
-  const rowAt = times[shownRow + by]
-  if (rowAt !== undefined) return moveClock(play, rowAt)
+  const times = listChangeTimes(play)
+  const shown = countPrefix(times, (at) => at <= getClock(play)) - 1
+  const changeAt = times[shown + by]
+  if (changeAt !== undefined) return moveClock(play, changeAt)
   return by === 1 ? stepForward(play, 'event') : stepBack(play)
 }
 
-/** The times of the rows on display, up to the present. A challenge gets none, because an attack may have to land between two. */
-function listRowTimes(play: PlayState): number[] {
+/** The changes up to the present. A challenge gets none, because an attack may have to land between two. */
+function listChangeTimes(play: PlayState): number[] {
   const { viewer, challenge, tab, reached } = play
   if (!viewer || challenge || tab !== 'Cluster' || !showsHistory(play)) return []
-  const { rows } = buildViewerHistory({ ...viewer, at: reached }, Infinity)
-  return [...new Set(rows.map(({ at }) => Math.max(0, at)))]
+  return viewer.network.propagation.changeTimes.filter((at) => at >= 0 && at <= reached)
 }
 
 function stepBack(play: PlayState): PlayState {

@@ -96,6 +96,11 @@ it('shows the end of a pass if autoplay is off', () => {
   })
 })
 
+it('steps back to the keyframe that playback has just passed', () => {
+  const pastSecondKeyframe: RunAction[] = [{ kind: 'step', by: 1 }, { kind: 'toggle-play' }, ...tick(1)]
+  expect(viewAfter(...passing, ...pastSecondKeyframe, { kind: 'step', by: -1 })?.at).toBe(110)
+})
+
 it('does not jump after a stall', () => {
   expect(viewAfter(...passing, { kind: 'tick', elapsedMs: 60_000 })?.at).toBeLessThan(105)
 })
