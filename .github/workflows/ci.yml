@@ -13,8 +13,23 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # .ci/run has the list of checks and their prerequisites. This job hasn't run on GitHub yet.
+  # This job hasn't run on GitHub yet.
   check:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci
+      - run: npm run check
+
+  # .ci/run has the list of checks and their prerequisites. This job hasn't run on GitHub yet.
+  check-all:
+    if: github.event_name == 'push'
     name: Node ${{ matrix.node }}
     runs-on: ubuntu-latest
     timeout-minutes: 90

@@ -1,5 +1,6 @@
 // Runs `dev check` on one seed, and applies inspect.ts to the same gradings, so that no program is graded twice.
-// Usage: npm run examples -- [--task 1.5] [--counts <file>]
+// Usage: npm run examples -- [--task 1.5] [--short] [--counts <file>]
+// --short leaves out the optional tasks and the variants.
 
 import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
@@ -10,6 +11,7 @@ import { runDevCheck } from '../../lib/authoring/audit/dev-check.ts'
 import type { ExampleProgram } from '../../lib/authoring/audit/verify-programs.ts'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { isOptional } from '../../lib/course/track/task.ts'
 import { replay } from '../../lib/grading/grade/replay.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../lib/render/format/symbols.ts'
@@ -24,10 +26,14 @@ import { selectTasks } from '../support/select-tasks.ts'
 import { listInspections } from './inspect.ts'
 
 const { values } = parseArgs({
-  options: { task: { type: 'string', multiple: true }, counts: { type: 'string' } },
+  options: {
+    task: { type: 'string', multiple: true },
+    short: { type: 'boolean' },
+    counts: { type: 'string' },
+  },
 })
 const root = findPackageRoot()
-const tasks = selectTasks(values.task ?? [])
+const tasks = selectTasks(values.task ?? []).filter((task) => !(values.short && isOptional(task)))
 const inspections: { file: string; claim: string; holds: boolean; message: string }[] = []
 
 /** What each mistake's report leads with, and the plan that a workspace would save for its replay. */
@@ -74,7 +80,8 @@ function observe(program: ExampleProgram) {
 
 setFlagsFromString(jitFlags.join(' '))
 const sandbox = new Sandbox(path.join(root, 'dist'), Math.min(availableParallelism(), 4))
-const options = { root, track: loadTrack(root), tasks, seeds: 1, sandbox, now: () => 0, observe }
+const maxVariants = values.short ? 0 : Infinity
+const options = { root, track: loadTrack(root), tasks, seeds: 1, maxVariants, sandbox, now: () => 0, observe }
 const report = await runDevCheck(options)
   .finally(inspectReplays)
   .finally(() => sandbox.close())
@@ -95,7 +102,11 @@ if (values.counts) writeFileSync(values.counts, JSON.stringify({ numPassedTests,
 
 const failures = inspections.filter(({ holds }) => !holds)
 const lines = [
-  ...renderDevCheck(report, root, { width: 120, paint: paintPlain, symbols: unicodeSymbols }),
+  ...renderDevCheck({ ...report, skipped: [] }, root, {
+    width: 120,
+    paint: paintPlain,
+    symbols: unicodeSymbols,
+  }),
   ...failures.map(({ file, claim, message }) => `FAILED ${file}: ${claim}\n${message}`),
   `${inspections.length - failures.length} of ${inspections.length} inspections passed.`,
 ]

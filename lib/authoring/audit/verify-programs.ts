@@ -19,8 +19,8 @@ export type VerifyOptions = {
   root: string
   /** How many seeds each correct program must pass with. */
   seeds: number
-  /** Grades only the first variant of each task. */
-  isSample?: boolean | undefined
+  /** How many of each task's variants to grade. The default is all of them. */
+  maxVariants?: number
   sandbox: ProgramRunner
   now(): number
   /** Called after each program is graded. */
@@ -36,7 +36,7 @@ export type ExampleProgram = {
   file: string
 }
 
-type TaskAudit = Required<Omit<VerifyOptions, 'isSample'>> & {
+type TaskAudit = Required<Omit<VerifyOptions, 'maxVariants'>> & {
   task: Task
   grader: Grader
   onDefect(defect: TaskDefect): void
@@ -99,7 +99,7 @@ export async function verifyPrograms(
   const solution = await verifyCorrect(audit, 'solution', solutionFile(task))
   const variants: CorrectProgramResult[] = []
   const variantFiles = listPrograms(task, 'variants')
-  const skipped = options.isSample ? variantFiles.splice(1) : []
+  const skipped = variantFiles.splice(options.maxVariants ?? Infinity)
   for (const file of variantFiles) variants.push(await verifyCorrect(audit, 'variant', file))
 
   const { mistakes, verified } = await verifyMistakes(audit)

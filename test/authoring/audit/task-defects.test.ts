@@ -17,7 +17,7 @@ import { loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()
 const echo = await harness.createGradeOptions('0.1')
-const options = { ...echo, root: findPackageRoot(), seeds: 2, isSample: true }
+const options = { ...echo, root: findPackageRoot(), seeds: 2, maxVariants: 1 }
 
 function crash(): never {
   throw new Error('a bug')

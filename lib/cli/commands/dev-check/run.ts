@@ -30,7 +30,7 @@ export async function run({ options, context }: DevCheckInvocation): Promise<num
     track,
     tasks,
     seeds,
-    isSample: options.sample,
+    maxVariants: options.sample ? 1 : Infinity,
     now,
     onProgram: (program) => notify(`Graded ${program}.`),
   })
