@@ -116,8 +116,8 @@ const explainedEvent = z.object({
   node: string.optional(),
   /** An index into `Trace.events`. A timer that sent nothing has none, and neither has something that didn't happen. */
   eventId: count.optional(),
-  /** `missing` should have happened, and `note` is context. */
-  kind: z.enum(['message', 'client', 'timer', 'fault', 'missing', 'note']),
+  /** `missing` should have happened, `error` ended the run, and `note` is context. */
+  kind: z.enum(['message', 'client', 'timer', 'fault', 'missing', 'error', 'note']),
   /** The event in a sentence or two. */
   text: string,
   /** For a message between nodes. It takes the place of `text` on a diagram. */

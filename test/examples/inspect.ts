@@ -26,14 +26,14 @@ export function listInspections(program: ExampleProgram): Inspection[] {
 
 function inspectFailureTable({ task }: ExampleProgram): Inspection {
   return {
-    claim: 'the table marks the mistake',
+    claim: 'Table and Why mark the same nodes, time and event',
     onEvent(event) {
       if (event.kind !== 'done') return
       const { report, featuredRun } = event
       assert(featuredRun, 'There is no run to show.')
       const check = createCrashCheck(report, featuredRun) ?? failedChecks(report)[0]
       assert(check, 'No check failed.')
-      expectMarked(task, featuredRun, check)
+      expectMarked(task, featuredRun, check, report.explanation)
     },
   }
 }

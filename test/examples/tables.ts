@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { getFailureTime } from '../../lib/analysis/propagation/failure.ts'
+import { explainFailure } from '../../lib/analysis/explain/explain.ts'
 import { buildNetworkView, hasReplicaState } from '../../lib/analysis/propagation/network-view.ts'
 import { buildTableFrame } from '../../lib/analysis/table/build-frame.ts'
 import { downsample } from '../../lib/common/collections.ts'
@@ -14,22 +14,12 @@ import { renderNetworkPicture } from '../../lib/render/pictures/network/picture-
 import { renderRunTable } from '../../lib/render/pictures/table/run-table.ts'
 import { hasHistory } from '../../lib/render/viewer/table-view.ts'
 import { createViewer, type RunViewerState } from '../../lib/render/viewer/viewer-state.ts'
-import { getFailureHeading } from '../../lib/report/failure-heading.ts'
+import type { Explanation } from '../../lib/report/explanation.ts'
 import type { CheckResult } from '../../lib/report/report.ts'
+import { Run } from '../../lib/rules/checks/run.ts'
 import { observesReplicas } from '../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
-
-/** These checks are about the replicas' state, so the table must mark a cell. */
-const stateChecks = [
-  'no-lost-values',
-  'convergence',
-  'delivery',
-  'latency',
-  'stays-removed',
-  'siblings',
-  'no-false-drops',
-  'rejoin',
-]
+import { expectSameAccount } from './same-account.ts'
 
 const topologyTasks = ['1.1', '1.2', '1.3', '3.1', '3.2', '3.3']
 
@@ -44,15 +34,7 @@ function expectNetworkToFit(task: Task, viewer: RunViewerState): void {
   assert(renderNetworkPicture(buildNetworkPicture(viewer), canvas), "The network picture doesn't fit.")
 }
 
-/** The history ends where the check fails, under the report's heading, and marks each node that the check names. */
-function expectHistoryToAgree(viewer: RunViewerState, check: CheckResult): void {
-  const history = buildViewerHistory(viewer, 76)
-  const last = history.rows.at(-1)
-  assert.equal(last?.at, getFailureTime(check.at ?? 0, check.steps))
-  assert.equal(last.violation?.rule, getFailureHeading(check))
-  const marked = history.nodes.filter((_, column) => last.cells[column]?.errors.length)
-  assert(marked.length > 0, 'The history marks no node.')
-  for (const node of check.nodes ?? []) assert(marked.includes(node), `The history doesn't mark ${node}.`)
+function expectHistoryToFit(viewer: RunViewerState): void {
   for (const width of [36, 76]) {
     const style = { width, paint: paintPlain, symbols: unicodeSymbols }
     const lines = renderWholeHistory(buildViewerHistory(viewer, width), style)
@@ -63,8 +45,10 @@ function expectHistoryToAgree(viewer: RunViewerState, check: CheckResult): void 
   }
 }
 
-export function expectMarked(task: Task, trace: Trace, check: CheckResult): void {
-  const viewer = createViewer(trace, check)
+/** The table tells the same failure as Why, and fits its pane. `explanation` is the report's, if it has one. */
+export function expectMarked(task: Task, trace: Trace, check: CheckResult, explanation?: Explanation): void {
+  const viewer = createViewer(trace, check, { explanation })
+  expectSameAccount(viewer, explanation ?? explainFailure(check, new Run(trace)))
   expectNetworkToFit(task, viewer)
   // Only a task that plots a number, or has no state, may observe it without a replica model.
   assert.equal(
@@ -73,16 +57,7 @@ export function expectMarked(task: Task, trace: Trace, check: CheckResult): void
     'A plan must have a replica model exactly if it observes replicas.',
   )
   if (!hasReplicaState(viewer.network)) return
-  if (hasHistory(viewer)) expectHistoryToAgree(viewer, check)
-  const { marks, rows } = buildTableFrame(viewer.network, viewer.at, { failure: viewer.focus })
-  if (stateChecks.includes(check.id)) {
-    assert(marks.length > 0, `The table has no mark for ${check.id}.`)
-    assert(
-      rows.flatMap(({ cells }) => cells).some(({ state, status }) => state && status === 'wrong'),
-      `The table shows no wrong cell for ${check.id}.`,
-    )
-  }
-
+  if (hasHistory(viewer)) expectHistoryToFit(viewer)
   for (const [width, height] of [
     [36, 6],
     [76, 14],

@@ -7,6 +7,7 @@ import { selectTasks } from '../support/select-tasks.ts'
 import { defects } from './defects/index.ts'
 import { auditDefects } from './matrix/audit.ts'
 import { auditEdits } from './one-edit/audit.ts'
+import { auditTables } from './one-edit/tables.ts'
 
 const command = new Command('npm run mutants --')
   .argument('[tasks...]', 'task numbers (default: all)')
@@ -22,11 +23,19 @@ const command = new Command('npm run mutants --')
       only: 'matrix',
     }),
   )
+  .option('--tables <count>', 'instead, compare Table with Why on this many mutants of each task', Number)
   .option('--seed <n>', 'the grading seed; only the results of seed 1 are recorded', Number, 1)
   .parse()
-const options = command.opts<{ only?: string; defects?: string; runs?: boolean; seed: number }>()
-const { only, seed, runs: runsAll = false } = options
+const options = command.opts<{
+  only?: string
+  defects?: string
+  runs?: boolean
+  tables?: number
+  seed: number
+}>()
+const { only, seed, tables, runs: runsAll = false } = options
 if (!Number.isSafeInteger(seed) || seed < 0) command.error('--seed must be a whole number.')
+if (tables !== undefined && !(tables >= 2)) command.error('--tables must be at least 2.')
 const findDefect = (name: string) =>
   defects.find((defect) => defect.name === name) ?? command.error(`There is no defect "${name}".`)
 const selected = options.defects?.split(',').map(findDefect) ?? defects
@@ -36,6 +45,10 @@ const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
 try {
   let unreviewed = 0
   for (const task of selectTasks(command.args)) {
+    if (tables !== undefined) {
+      unreviewed += await auditTables(sandbox, task, { seed, count: tables })
+      continue
+    }
     if (only !== 'edits')
       unreviewed += await auditDefects(sandbox, task, { defects: selected, seed, records, runsAll })
     if (only !== 'matrix') unreviewed += await auditEdits(sandbox, task, { seed, records })

@@ -51,9 +51,11 @@ export function explainFailure(
   { recording, diagnosis }: { recording?: RecordedCode | undefined; diagnosis?: Diagnosis | undefined } = {},
 ): Explanation {
   const subject = findSubject(check, run)
-  const cited = subject.steps.map(
-    (step): Entry => ({ event: describeStep(step, run, subject.value), isCause: step === subject.cause }),
-  )
+  const cited = subject.steps.map((step): Entry => {
+    const event = describeStep(step, run, subject.value)
+    const isCause = step === subject.cause
+    return { event: isCause && check.id === crashCheckId ? { ...event, kind: 'error' } : event, isCause }
+  })
   if (cited.length === 0)
     cited.push({ event: { at: subject.endsAt, kind: 'note', text: 'The check failed.', changes: [] } })
   const { entries, opening } = recording
@@ -215,7 +217,7 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
   const joined: { event: ExplainedEvent; parts: Entry[] }[] = []
   for (let entry = queue.shift(); entry; entry = queue.shift()) {
     const { event } = entry
-    const flight = classifyFlight(event, queue, run)
+    const flight = classifyFlight(event, queue, opening, run)
     switch (flight.kind) {
       case 'unjoined':
         joined.push({ event, parts: [entry] })
@@ -259,7 +261,7 @@ type Flight =
   /** Something happened in flight, but no entry cites the delivery, so it needs a new one. */
   | { kind: 'uncited-race'; delivery: TraceEvent }
 
-function classifyFlight(event: ExplainedEvent, later: Entry[], run: Run): Flight {
+function classifyFlight(event: ExplainedEvent, later: Entry[], opening: Entry | undefined, run: Run): Flight {
   const { arrow } = event
   const traced = run.trace.events[event.eventId ?? -1]
   const delivery = traced?.kind === 'send' ? run.index.sent[traced.message]?.deliveries[0] : traced
@@ -267,7 +269,9 @@ function classifyFlight(event: ExplainedEvent, later: Entry[], run: Run): Flight
     return { kind: 'unjoined' }
   const arrival = delivery === traced ? undefined : later.find((other) => other.event.eventId === delivery.id)
   if (arrival) {
-    const canJoin = arrival === later[0] && !arrival.event.arrow?.remark
+    // An arrow has the time of its send, when the receiver hadn't yet gone wrong.
+    const isBlamed = arrival === opening || arrival.event.comparison !== undefined
+    const canJoin = arrival === later[0] && !arrival.event.arrow?.remark && !isBlamed
     return canJoin ? { kind: 'delivered', arrow, delivery, arrival } : { kind: 'unjoined' }
   }
   const hasRace = !arrow.remark && later.some((other) => racesWith(other.event, event, delivery))
@@ -281,10 +285,9 @@ function describeEffects(
   subject: Subject,
   run: Run,
 ) {
-  const comparison = event.comparison ?? arrival?.event.comparison
-  const isStateShown = comparison !== undefined || citesChangeBy(delivery, subject, run)
+  const isStateShown = event.comparison !== undefined || citesChangeBy(delivery, subject, run)
   const stored = isStateShown ? [] : listReplicaChanges(delivery, run, subject.value)
-  return { comparison, changes: mergeChanges(event, arrival?.event, stored, delivery.at) }
+  return { changes: mergeChanges(event, arrival?.event, stored, delivery.at) }
 }
 
 function isBefore({ at, eventId }: ExplainedEvent, delivery: TraceEvent): boolean {

@@ -60,7 +60,7 @@ function buildSequence(
   return { kind: 'sequence', nodes, outcome: { at: endsAt, states } }
 }
 
-/** The nodes on the cited route get a row each, and the others share one. */
+/** The nodes on the cited route get a row each, and the others share one, or two if only some were late. */
 function buildSpread(
   { at: limitAt }: CheckResult,
   { value, nodes: route, endsAt }: Subject,
@@ -87,9 +87,9 @@ function buildSpread(
     }
   })
   const others = arrivals.filter((arrival) => !shown.includes(arrival))
-  const last = others.at(-1)
-  if (last) {
-    const nodes = others.map(({ node }) => node)
+  for (const group of groupBy(others, ({ at }) => isLate(at)).values()) {
+    const last = group.at(-1) ?? group[0]
+    const nodes = group.map(({ node }) => node)
     rows.push({
       label: nodes.length === 1 ? last.node : `${nodes.length} others`,
       nodes,

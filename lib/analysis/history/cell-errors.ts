@@ -22,10 +22,7 @@ export function listCellErrors(
     if (value === undefined) return { kind: 'member', member: label, isAlive: running.includes(label) }
     const entry = toEntry(value)
     if (mark === 'diverged') return { kind: 'diverged' }
-    if (mark === 'duplicated') return { kind: 'duplicated', entry }
     if (!presenceAt(value, node, at)) return { kind: findRemoval(value, node, at) ? 'lost' : 'lacks', entry }
-    // Writes of equal values share one entry, so a node can appear to hold the write that it lost.
-    if (mark === 'lost') return { kind: 'lost-twin', entry }
     return { kind: mark === 'late' ? 'late' : 'extra', entry }
   })
 }

@@ -2,9 +2,8 @@ import { pairwise } from '../../common/collections.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { usesCustomEncoding } from '../../rules/checks/values/encoded-values.ts'
 import type { TableOptions } from '../../rules/grader/lesson.ts'
-import { harnessClientId, isWrite, type Json, type Value } from '../../simulator/protocol/message.ts'
+import { harnessClientId, isWrite } from '../../simulator/protocol/message.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
-import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { compareReplicas } from '../replicas/compare.ts'
 import { buildTableFrame } from '../table/build-frame.ts'
@@ -42,7 +41,6 @@ export function buildExampleHistory(
     subject,
     pickedMessages: options.pickMessages?.(run) ?? [],
     showsRequest: (operation) => !isRoutine(operation, run),
-    versions: listVersions(run),
   })
   const moments = trimIdleMoments(all)
   const drafts = groupIntoRows(moments, stepMs)
@@ -73,21 +71,10 @@ function isRoutine({ client, request }: Operation, run: Run): boolean {
   return request.type === run.plan.observe?.request.type && !alsoWrites
 }
 
-/** Maps each store entry to the timestamp or vector that its write was given, so an example's values must be distinct. */
-function listVersions(run: Run): Map<Value, Json | undefined> {
-  const writes = run.exchanges().filter(({ request }) => request.value !== undefined)
-  return new Map(
-    writes.map(({ request, reply }) => [
-      formatStoreEntry(String(request.key), request.value ?? null),
-      reply.ts ?? reply.vc,
-    ]),
-  )
-}
-
 /** Drops what precedes the first request or fault, and most of the messages that follow the last change. */
 function trimIdleMoments(moments: HistoryMoment[]): HistoryMoment[] {
   const first = moments.findIndex(({ event }) => isLandmark(event))
-  const last = moments.findLastIndex(({ event }) => event.kind !== 'send')
+  const last = moments.findLastIndex(({ event }) => event.kind !== 'send' && event.kind !== 'other-sends')
   const endsAt = (moments[last + idleMessages] ?? moments.at(-1))?.at ?? 0
   return moments.slice(first).filter(({ at }) => at <= endsAt)
 }

@@ -1,3 +1,5 @@
+import type { BlameMark } from '../../report/blame.ts'
+import type { ExplainedEvent } from '../../report/explanation.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Latency } from '../../simulator/trace/plan.ts'
@@ -16,6 +18,8 @@ export type History = {
   hasMergedRows?: boolean
   /** Set if the history must say that it has only some of the messages. */
   omitsMessages?: boolean
+  /** Set if an entry's `version` is its writer's clock in seconds, because reads don't return the deciding timestamp. */
+  hasClocks?: boolean
   /** Set if the cells show more than one of a store's keys. */
   hasSeveralKeys?: boolean
   /** Set if the history must say what it follows. An example's setup says that itself. */
@@ -35,6 +39,8 @@ export type HistoryRow = {
   /** The rows that were left out just before this one. With `isRepeat`, each had the same events as an earlier row. */
   omitted?: { count: number; isRepeat: boolean }
   violation?: Violation
+  /** Set on the row of the event that the failure's explanation points at. */
+  isBlamed?: boolean
 }
 
 /** The run goes wrong at the simulated time `at`. Without a failed check's `rule`, only the cells' errors say how. */
@@ -42,15 +48,18 @@ export type Violation = { at: number; rule?: string | undefined; isStar?: boolea
 
 export type HistoryCell = NodeState & { errors: CellError[] }
 
-/** One way in which a node breaks the task's rules. `named` is a node that the failed check blames for something other than its state. */
+/** One way in which a node breaks the task's rules. A failed run has only `blamed`, and the others come from the replica model. */
 export type CellError =
-  | { kind: 'lacks' | 'lost' | 'lost-twin' | 'extra' | 'late' | 'duplicated'; entry: HistoryEntry }
+  | { kind: 'lacks' | 'lost' | 'extra' | 'late'; entry: HistoryEntry }
   | { kind: 'total'; expected: string }
   | { kind: 'member'; member: string; isAlive: boolean }
-  | { kind: 'diverged' | 'named' }
+  | { kind: 'diverged' }
+  | { kind: 'blamed'; mark: BlameMark }
 
 export type NodeState = {
   isDown: boolean
+  /** Set if the last read failed, so that `entries` are out of date. */
+  isUnreadable?: boolean
   /** What a read returns. */
   entries: HistoryEntry[]
   /** What reads used to return. A trace can't show a tombstone, only that its element is gone. */
@@ -63,11 +72,11 @@ export type NodeState = {
   blocked: string[]
 }
 
-/** `version` is the timestamp or version vector in the reply to a store entry's write, or a member's incarnation. */
+/** `version` is the timestamp or version vector that a read returned with a store's entry, or a member's incarnation. */
 export type HistoryEntry = { id: number | string; value: Json; key?: string; version?: Json | undefined }
 
 export type HistoryEvent =
-  /** `quoted` is the part of the reply that an example is about. Other runs get the whole `reply`, and their `key`. */
+  /** `quoted` is the part of the reply that an example is about. Other runs get the whole `reply`, their `key` and a write's `version`. */
   | {
       kind: 'request'
       client: string
@@ -77,6 +86,7 @@ export type HistoryEvent =
       quoted?: Json | undefined
       key?: Json | undefined
       reply?: Body | undefined
+      version?: Json | undefined
     }
   /** `from` is the peer whose message caused the change, and `via` is that message's type. */
   | {
@@ -107,6 +117,14 @@ export type HistoryEvent =
     }
   /** A message with values that its receiver lacked was dropped. */
   | { kind: 'drop'; from: string; to: string; values: Json[]; failure: SendFailure }
+  /** The call that sent a picked message also sent messages of its type to these nodes. */
+  | { kind: 'other-sends'; from: string; to: string[]; type: string }
+  /** A picked message arrived, and changed no cell. */
+  | { kind: 'arrival'; from: string; to: string; type: string }
+  /** The node's entries stayed, but their versions changed. */
+  | { kind: 'restamp'; node: string; entries: HistoryEntry[]; from: string | undefined }
+  /** An event of a failure's explanation, in its own words. */
+  | { kind: 'explained'; event: ExplainedEvent }
   | { kind: 'duplicate' }
   | { kind: 'traffic'; messages: number }
   | { kind: 'partition'; links: PartitionLinks }

@@ -2,7 +2,9 @@
 
 import { uniqBy } from 'es-toolkit/array'
 import { compareNaturally, groupBy } from '../../common/collections.ts'
+import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
 import { Run } from '../../rules/checks/run.ts'
+import { isLwwMode } from '../../rules/checks/store/write-order.ts'
 import type { TableOptions } from '../../rules/grader/lesson.ts'
 import {
   type Body,
@@ -18,11 +20,13 @@ import { containsValue, type Operation, type SentMessage } from '../../simulator
 import type { NetworkView } from '../propagation/network-view.ts'
 import { healthAt } from '../propagation/propagation.ts'
 import { isAck } from '../propagation/traffic.ts'
+import { isUnreadable } from '../propagation/unreadable.ts'
 import type { HistoryEntry, HistoryEvent, NodeState, RequestOutcome, SendFailure } from './history.ts'
 import { belongsToSubject, type HistorySubject, type Observed } from './subject.ts'
+import { createVersionReader } from './versions.ts'
 
-/** An event, and the state of each node just after it, in the order of the columns. */
-export type HistoryMoment = { at: number; event: HistoryEvent; states: NodeState[] }
+/** An event, and the state of each node just after it, in the order of the columns. `id` is its trace event's, if it has one. */
+export type HistoryMoment = { at: number; id?: number; event: HistoryEvent; states: NodeState[] }
 
 /** What a history tells of its run. */
 type MomentOptions = Pick<TableOptions, 'countsCopies' | 'messages' | 'replyField' | 'comparesSets'> & {
@@ -35,8 +39,8 @@ type MomentOptions = Pick<TableOptions, 'countsCopies' | 'messages' | 'replyFiel
   showsRequest(operation: Operation): boolean
   /** Gives each request its key and its reply. */
   spellsOutRequests?: true
-  /** The version to show beside each entry, by its ID. */
-  versions?: Map<Value, Json | undefined>
+  /** Gives a picked message's arrival a moment, even if it changes nothing. */
+  showsArrivals?: true
 }
 
 export const emptyState: NodeState = {
@@ -48,11 +52,15 @@ export const emptyState: NodeState = {
   blocked: [],
 }
 
-export const listColumns = ({ trace }: NetworkView) => trace.plan.nodes.toSorted(compareNaturally)
+export const listColumns = memoizePerRun(({ trace }: NetworkView) =>
+  trace.plan.nodes.toSorted(compareNaturally),
+)
 
 /** The moments of a run that has a replica model, including those of its startup. */
 export function listMoments(network: NetworkView, options: MomentOptions): HistoryMoment[] {
-  const { until, subject, pickedMessages, versions } = options
+  const { until, subject, pickedMessages } = options
+  const isLww = isLwwMode(network)
+  const versions = createVersionReader(network)
   const run = new Run(network.trace, network.index)
   const nodes = listColumns(network)
   const states = new Map<string, NodeState>()
@@ -64,9 +72,9 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     (run.replicas.learned(value).get(node)?.id ?? Infinity) < before.id
 
   const events = options.events.filter(({ at }) => at <= until)
-  const changes = events.filter(
-    (event) => event.kind === 'learn' || event.kind === 'forget' || event.kind === 'repeat',
-  )
+  const changes = events
+    .filter((event) => 'value' in event)
+    .filter(({ kind }) => kind !== 'restamp' || !isLww)
   const changesByCause = groupBy(changes, (change) => {
     const cause = run.trace.events[change.cause ?? -1]
     return cause?.at === change.at ? cause : change
@@ -86,18 +94,27 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     if (own[0] === undefined) return undefined
     const [{ node }] = own
     const before = getState(node)
-    const gained = own.filter(({ kind }) => kind !== 'forget').map((change) => toEntry(change, versions))
-    const dropped = own.filter(({ kind }) => kind === 'forget').map((change) => toEntry(change))
-    const kept = without(before.entries, dropped)
+    const listEntries = (...kinds: TraceEvent['kind'][]) =>
+      own
+        .filter(({ kind }) => kinds.includes(kind))
+        .map((change) => toEntry(change, versions.ofEntry(change)))
+    const gained = listEntries('learn', 'repeat')
+    const dropped = listEntries('forget')
+    const restamped = listEntries('restamp')
+    const kept = without(before.entries, dropped).map(
+      (entry) => restamped.find(({ id }) => id === entry.id) ?? entry,
+    )
     const stillDropped = without(before.dropped, gained)
     update(node, { entries: [...kept, ...gained], dropped: [...stillDropped, ...dropped] })
     const message = cause.kind === 'deliver' && !isClient(cause.src) ? run.messageOf(cause).event : undefined
+    if (restamped.length === own.length)
+      return { kind: 'restamp', node, entries: restamped, from: message?.src }
     return {
       kind: 'change',
       node,
       gained: uniqBy(gained, ({ id }) => id),
       dropped,
-      isRepeat: own.every(({ kind }) => kind === 'repeat'),
+      isRepeat: own.every(({ kind }) => kind === 'repeat' || kind === 'restamp'),
       isReturn: stillDropped.length < before.dropped.length,
       keepsOthers: gained.every(({ key }) => key !== undefined && kept.some((other) => other.key === key)),
       from: message?.src,
@@ -114,7 +131,8 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     const isHeld = healthAt(network.propagation, node, invokedAt) !== 'up'
     if (event !== ((!isHeld && sent.deliveries[0]) || sent.event)) return undefined
     const reply = findReply(operation, until)
-    const isIneffective = !isHeld && isWrite(body) && isObserved(body, run.plan) && !changesByCause.has(event)
+    const wasRead = !isHeld && isObserved(body, run.plan) && !isUnreadable(network, node, event.at, event.id)
+    const isIneffective = wasRead && isWrite(body) && !changesByCause.has(event)
     const hasCrashed = run.trace.end.kind === 'threw' && run.trace.end.at <= until
     const isWaiting = !hasCrashed && (operation.timedOutAt ?? Infinity) > until
     const outcome = getOutcome(reply, isIneffective, isWaiting)
@@ -123,7 +141,8 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     if (outcome === 'ok' && (body.type === 'partition' || body.type === 'heal'))
       update(node, { blocked: Array.isArray(body.blocked) ? body.blocked.map(String) : [] })
     const request = { kind: 'request', client, node, body, outcome } as const
-    if (options.spellsOutRequests) return { ...request, key: body.key, reply }
+    if (options.spellsOutRequests)
+      return { ...request, key: body.key, reply, version: versions.ofWrite(operation, reply) }
     return { ...request, quoted: options.replyField === undefined ? undefined : reply?.[options.replyField] }
   }
 
@@ -167,7 +186,34 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     if (event.kind === 'deliver' && options.countsCopies)
       return countCopy(event, change !== undefined) ?? change
     if (event.kind === 'send') return readSend(event)
+    if (event.kind === 'deliver') return change ?? readArrival(event)
     return event.kind === 'drop' ? readDrop(event) : change
+  }
+
+  function readArrival(event: EventOf<'deliver'>): HistoryEvent | undefined {
+    const message = run.messageOf(event)
+    const { body } = message.event
+    const isShown = options.showsArrivals && pickedMessages.includes(message) && !findFailure(message)
+    return isShown ? { kind: 'arrival', from: event.src, to: event.dest, type: body.type } : undefined
+  }
+
+  /** Without these, the one receiver that a caption names would seem to be the only one. */
+  function listOtherSends(send: EventOf<'send'>): HistoryEvent[] {
+    if (options.messages === 'all' || options.messages === 'values') return []
+    const {
+      src: from,
+      at,
+      cause,
+      body: { type },
+    } = send
+    const siblings = run
+      .messages({ from })
+      .filter(({ event }) => event.at === at && event.cause === cause && event.body.type === type)
+    const picked = siblings.filter((message) => pickedMessages.includes(message)).map(({ event }) => event)
+    const to = siblings
+      .map(({ event }) => event.dest)
+      .filter((node) => picked.every(({ dest }) => dest !== node))
+    return picked.at(-1) === send && to.length > 0 ? [{ kind: 'other-sends', from, to, type }] : []
   }
 
   function readFault(event: TraceEvent): HistoryEvent | undefined {
@@ -194,14 +240,31 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
   return inOrder.flatMap((traced) => {
     const change = applyChanges(traced)
     const event = 'src' in traced ? readMessage(traced, change) : (readFault(traced) ?? change)
-    return event ? { at: traced.at, event, states: nodes.map(getState) } : []
+    if (event === undefined) return []
+    const { at, id } = traced
+    const after = markUnreadable(nodes.map(getState), network, at, id)
+    const others = traced.kind === 'send' && event.kind === 'send' ? listOtherSends(traced) : []
+    return [event, ...others].map((told) => ({ at, id, event: told, states: after }))
   })
 }
 
-export function toEntry({ value: id, record }: Observed, versions?: MomentOptions['versions']): HistoryEntry {
+/** `states` just after the event `id`, or else at the end of the instant `at`. */
+export function markUnreadable(
+  states: NodeState[],
+  network: NetworkView,
+  at: number,
+  id?: number,
+): NodeState[] {
+  return listColumns(network).map((node, column) => {
+    const state = states[column] ?? emptyState
+    return isUnreadable(network, node, at, id) ? { ...state, isUnreadable: true } : state
+  })
+}
+
+export function toEntry({ value: id, record }: Observed, version?: Json): HistoryEntry {
   if (record === undefined) return { id, value: id }
   if (record.key === undefined) return { id, value: record.state ?? null, version: record.incarnation }
-  return { id, value: record.value ?? null, key: String(record.key), version: versions?.get(id) }
+  return { id, value: record.value ?? null, key: String(record.key), version }
 }
 
 function classifyDrop({ reason }: EventOf<'drop'>): SendFailure {

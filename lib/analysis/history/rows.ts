@@ -6,7 +6,9 @@ import type { NetworkView } from '../propagation/network-view.ts'
 import type { CellError, HistoryEvent, HistoryRow, NodeState, Violation } from './history.ts'
 import { emptyState, type HistoryMoment, listColumns } from './moments.ts'
 
-export type RowDraft = Pick<HistoryRow, 'at' | 'events' | 'violation' | 'omitted'> & { states: NodeState[] }
+export type RowDraft = Pick<HistoryRow, 'at' | 'events' | 'violation' | 'omitted' | 'isBlamed'> & {
+  states: NodeState[]
+}
 
 /** Of more rows than this between two landmarks, only the first and last few are kept. */
 const maxRowsBetweenLandmarks = 14
@@ -14,9 +16,11 @@ const keptRows = { first: 7, last: 2 }
 /** Folding fewer rows than this would save almost nothing. */
 const minFoldedRows = 3
 
-/** A landmark is a request or a fault. It's never left out. */
+/** A landmark is a request, a fault or an event that decides a failure. It's never left out. */
 export function isLandmark({ kind }: HistoryEvent): boolean {
-  return !['change', 'send', 'drop', 'duplicate', 'traffic'].includes(kind)
+  return !['change', 'restamp', 'send', 'other-sends', 'arrival', 'drop', 'duplicate', 'traffic'].includes(
+    kind,
+  )
 }
 
 /** Drops what precedes the first landmark, such as a counter's initial 0. */

@@ -2,16 +2,19 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { countPrefix, pairwise } from '../../common/collections.ts'
+import type { Blame } from '../../report/blame.ts'
 import { memoizeFold } from '../../rules/checks/memoize-per-run.ts'
+import { isLwwMode } from '../../rules/checks/store/write-order.ts'
 import { harnessClientId, isClient, isWrite } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
-import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
-import type { LocatedFailure } from '../propagation/failure.ts'
+import type { Operation } from '../../simulator/trace/trace-index.ts'
+import type { ExplainedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { valuesAt } from '../propagation/propagation.ts'
 import { compareReplicas } from '../replicas/compare.ts'
 import { listCellErrors } from './cell-errors.ts'
-import type { CellError, History, HistoryEvent } from './history.ts'
+import { addDecidingEvents, findEndId, listCitedMessages } from './explained-moments.ts'
+import type { History, HistoryEvent, HistoryRow } from './history.ts'
 import { type HistoryMoment, listColumns, listMoments } from './moments.ts'
 import { addViolation, completeRow, dropStartup, foldRows, isLandmark, type RowDraft } from './rows.ts'
 import { addSettings } from './settings.ts'
@@ -56,40 +59,34 @@ function isKeyEvent(event: TraceEvent): boolean {
 type RunHistoryOptions = {
   /** The simulated time in ms at which the history ends. */
   until: number
-  /** `rule` is the heading of the failure's report, if it has one. */
-  failure?: (LocatedFailure & { rule: string | undefined }) | undefined
+  failure?: ExplainedFailure | undefined
   subject?: HistorySubject | undefined
 }
 
-/** Tells a run for which `isSmallRun` holds. Only its last row has marks, so they agree with the failed check. */
+/** Tells a run for which `isSmallRun` holds. A failed run has its explanation's marks, and any other has the replica model's. */
 export function buildRunHistory(network: NetworkView, options: RunHistoryOptions): History {
   const { until, failure, subject } = options
-  const cited = listCitedMessages(network, failure)
-  const endId = (!network.isLive && findNextWrite(network, failure)?.id) || Infinity
+  const cited = failure ? listCitedMessages(network, failure) : []
+  const citedEvents = cited.flatMap(({ event, deliveries }) => [event, ...deliveries.slice(0, 1)])
+  const endId = failure && !network.isLive ? findEndId(network, failure) : Infinity
   const showsRequest = (operation: Operation) =>
     cited.some((sent) => sent === operation.sent || sent === operation.sent.reply) ||
     isWorthTelling(operation, network, subject)
   const told = listMoments(network, {
-    events: [...listKeyEvents(network), ...cited.map(({ event }) => event)].filter(({ id }) => id < endId),
+    events: [...listKeyEvents(network), ...citedEvents].filter(({ id }) => id < endId),
     until,
     subject,
     pickedMessages: cited,
     showsRequest,
     spellsOutRequests: true,
+    showsArrivals: true,
   })
-  const moments = addSettings(told, network.trace.plan, until)
+  const withSettings = addSettings(told, network.trace.plan, until)
+  const moments = failure ? addDecidingEvents(withSettings, network, failure, until) : withSettings
   // Membership has no writes, so its history would be empty until the first fault.
   const instants = groupByInstant(subject?.kind === 'member' ? moments : dropStartup(moments))
   const merged = instants.length > maxUnmergedRows ? mergeSpreads(instants) : instants
-  // The replica model sees only the end of an instant.
-  const errors = markNamedNodes(endId === Infinity ? findErrors(network, options) : new Map(), failure)
-  const violation = {
-    at: until,
-    rule: failure?.rule,
-    isStar: failure?.check.required === false,
-  }
-  const drafts = foldRows(failure || errors.size > 0 ? addViolation(merged, violation, moments) : merged)
-  const shownMessages = moments.filter(({ event }) => event.kind === 'send' || event.kind === 'drop').length
+  const shownMessages = told.filter(({ event }) => event.kind === 'send' || event.kind === 'drop').length
   const writes = network.index.operations.filter(
     ({ request, invokedAt }) => isWrite(request) && invokedAt <= until,
   )
@@ -105,27 +102,11 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
       shownMessages > 0 &&
       countPrefix(network.index.serverMessages, ({ event }) => event.at <= until) > shownMessages,
     hasMergedRows: merged.length < instants.length,
-    rows: drafts.map((row) => completeRow(row, network, (node) => (row.violation && errors.get(node)) || [])),
+    hasClocks: isLwwMode(network),
+    rows: failure
+      ? markBlame(merged, moments, network, failure.blame, until)
+      : markModelErrors(merged, moments, network, options),
   }
-}
-
-/** The messages in the failed check's steps, which Why shows too. */
-function listCitedMessages(
-  { trace, index }: NetworkView,
-  failure: LocatedFailure | undefined,
-): SentMessage[] {
-  return (failure?.check.steps ?? []).flatMap(({ eventId = -1, isContext }) => {
-    const event = trace.events[eventId]
-    return (!isContext && event && 'message' in event && index.sent[event.message]) || []
-  })
-}
-
-/** A script sends all its requests in one instant, so it can go on writing after the reply that failed. */
-function findNextWrite({ index }: NetworkView, failure: LocatedFailure | undefined): TraceEvent | undefined {
-  const last = failure?.check.steps?.findLast(({ at, eventId }) => at === failure.at && eventId !== undefined)
-  const isNext = ({ request, sent: { event } }: Operation) =>
-    isWrite(request) && event.at === last?.at && event.id > (last.eventId ?? Infinity)
-  return index.operations.find(isNext)?.sent.event
 }
 
 /** A playground's requests are the user's own. A graded run's reads only repeat its cells. */
@@ -144,11 +125,17 @@ function isWorthTelling(
 /** Each write starts a row, and so does each other kind of landmark, because the order within an instant can matter. */
 function groupByInstant(moments: HistoryMoment[]): RowDraft[] {
   const rows: RowDraft[] = []
-  for (const { at, event, states } of moments) {
+  const explainedIds = new Set(moments.flatMap(({ id, event }) => (event.kind === 'explained' ? id : [])))
+  for (const [index, { at, id, event, states }] of moments.entries()) {
+    const previousId = moments[index - 1]?.id
     const last = rows.at(-1)
     const previous = last?.events.at(-1)
     const isNewKind = isLandmark(event) && event.kind !== previous?.kind
-    const startsRow = isNewKind || isWriteEvent(event) || (isLandmark(event) && isWriteEvent(previous))
+    // A deciding event shares its row only with its own effects, so that a mark can't seem to be about another event.
+    const startsRow =
+      explainedIds.has(id) || explainedIds.has(previousId)
+        ? id !== previousId || previous?.kind === 'explained'
+        : isNewKind || isWriteEvent(event) || (isLandmark(event) && isWriteEvent(previous))
     if (last && (last.at === at || at < 0) && !startsRow) {
       last.events.push(event)
       last.states = states
@@ -178,21 +165,39 @@ function haveSameEffect(a: HistoryEvent, b: HistoryEvent): boolean {
   return isDeepStrictEqual([a.gained, a.dropped], [b.gained, b.dropped])
 }
 
-/** The errors of each node whose state is wrong. */
-function findErrors(network: NetworkView, { until, failure, subject }: RunHistoryOptions) {
-  const comparison = compareReplicas(network, until, failure)
-  const errors = new Map<string, CellError[]>()
-  for (const node of comparison.running) {
-    const own = listCellErrors(comparison, node, subject)
-    if (own.length > 0) errors.set(node, own)
-  }
-  return errors
+/** Marks the last row, if a replica differs from the model by then. */
+function markModelErrors(
+  rows: RowDraft[],
+  moments: HistoryMoment[],
+  network: NetworkView,
+  { until, subject }: RunHistoryOptions,
+): HistoryRow[] {
+  const comparison = compareReplicas(network, until)
+  const listErrors = (node: string) => listCellErrors(comparison, node, subject)
+  const hasErrors = comparison.running.some((node) => listErrors(node).length > 0)
+  return foldRows(hasErrors ? addViolation(rows, { at: until }, moments) : rows).map((row) =>
+    completeRow(row, network, (node) => (row.violation ? listErrors(node) : [])),
+  )
 }
 
-/** A node that the check names is wrong even if its state is right. */
-function markNamedNodes(errors: Map<string, CellError[]>, failure: LocatedFailure | undefined) {
-  const blamed = failure?.node !== undefined && errors.size === 0 ? [failure.node] : []
-  for (const node of failure?.check.nodes ?? blamed)
-    if (!errors.has(node)) errors.set(node, [{ kind: 'named' }])
-  return errors
+/** A wrong event is marked on its own row, and a wrong state on the last row of its instant. */
+function markBlame(
+  rows: RowDraft[],
+  moments: HistoryMoment[],
+  network: NetworkView,
+  blame: Blame,
+  until: number,
+): HistoryRow[] {
+  const stateMarks = blame.marks.filter(({ kind, at }) => kind === 'state' && at <= until)
+  const drafts = stateMarks.reduce((all, { at }) => addViolation(all, { at }, moments), rows)
+  return foldRows(drafts).map((row) => {
+    const told = row.events.flatMap((event) => (event.kind === 'explained' ? event.event : []))
+    const marks = blame.marks.filter((mark) =>
+      mark.kind === 'event' ? told.includes(mark.event) : mark.at === row.violation?.at,
+    )
+    const isBlamed = told.some((event) => event === blame.event)
+    return completeRow({ ...row, isBlamed }, network, (node) =>
+      marks.filter((mark) => mark.node === node).map((mark) => ({ kind: 'blamed', mark })),
+    )
+  })
 }

@@ -1,3 +1,5 @@
+import { type Blame, getBlame } from '../../report/blame.ts'
+import type { Explanation } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
 import { findCauseStep, type Step } from '../../rules/checks/steps.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
@@ -5,10 +7,14 @@ import { containsValue } from '../../simulator/trace/trace-index.ts'
 import type { NetworkView } from './network-view.ts'
 import { type PropagatedValue, toPayloadValue } from './propagation.ts'
 
-/** Where in a run a check failed: when (simulated ms), on which node, and about which value, if any. */
-export type LocatedFailure = {
+/** A failed check as the views of its run need it. They take what went wrong from `blame`, and never judge the run. */
+export type ExplainedFailure = {
   check: CheckResult
+  explanation: Explanation
+  blame: Blame
+  /** When the explanation ends, in simulated ms. */
   at: number
+  /** The node and the value that a view selects at first. */
   node: string | undefined
   value: PropagatedValue | undefined
 }
@@ -18,11 +24,18 @@ export function findFailedValue({ value, steps = [] }: CheckResult): Step['value
   return value ?? findCauseStep(steps)?.value ?? steps.findLast((step) => step.value !== undefined)?.value
 }
 
-/** Finds the time, node and value to show for a failed check. */
-export function locateFailure(check: CheckResult, network: NetworkView): LocatedFailure {
-  const { steps = [], at = network.trace.end.at } = check
-  const node = findCauseStep(steps)?.node
-  return { check, at: getFailureTime(at, steps), node, value: chooseValueToFollow(check, network) }
+/** `explanation` must be about `check`, in this run. */
+export function toExplainedFailure(
+  check: CheckResult,
+  explanation: Explanation,
+  network: NetworkView,
+): ExplainedFailure {
+  const { events, opensOn } = explanation
+  const blame = getBlame(explanation)
+  const times = [...events, ...blame.marks].map(({ at }) => at)
+  const at = Math.max(check.at ?? -Infinity, ...times)
+  const node = events[opensOn]?.node
+  return { check, explanation, blame, at, node, value: chooseValueToFollow(check, network) }
 }
 
 /**
@@ -41,15 +54,6 @@ function chooseValueToFollow(check: CheckResult, network: NetworkView): Propagat
   if (lastStepValue) return lastStepValue
   const cause = findCauseStep(steps)
   return cause && findCarriedValue(cause, network)
-}
-
-/**
- * The simulated time in ms to show for a check that failed at `at`. If the cause is a missing action, the time is no
- * earlier than when that action was due.
- */
-export function getFailureTime(at: number, steps: Step[] = []): number {
-  const cause = findCauseStep(steps)
-  return cause?.kind === 'missing' ? Math.max(at, cause.at) : at
 }
 
 /** The first tracked value in the message that a step points at. */

@@ -1,32 +1,39 @@
-import type { LocatedFailure } from '../propagation/failure.ts'
+import type { ExplainedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { listRunningNodes } from '../propagation/propagation.ts'
+import { withBlame } from './failed-run.ts'
 import { type ComparedItem, type Moment, marks, type ReplicaItem, type ReplicaModel } from './model.ts'
 import { getReplicaModel } from './models.ts'
 
 /** Every running replica, next to what the task's model expects at one moment. Crashed nodes count nowhere. */
-export type ReplicaComparison = Moment & { model: ReplicaModel; running: string[]; items: ComparedItem[] }
+export type ReplicaComparison = Moment & {
+  failure: ExplainedFailure | undefined
+  model: ReplicaModel
+  running: string[]
+  items: ComparedItem[]
+}
 
 /** The panes of one screen all ask about the same moment, and the playground's status also about an earlier one. */
 const recentComparisons = new WeakMap<NetworkView, ReplicaComparison[]>()
 
-/** The run's plan must have a replica model. A failure counts only from its own time on. */
+/** The run's plan must have a replica model. With a `failure`, only its explanation marks a replica. */
 export function compareReplicas(
   network: NetworkView,
   at: number,
-  failed?: LocatedFailure,
+  failure?: ExplainedFailure,
 ): ReplicaComparison {
-  const failure = failed && failed.at <= at ? failed : undefined
   const recent = recentComparisons.get(network) ?? []
-  const known = recent.find((other) => other.at === at && other.failure?.check === failure?.check)
+  const known = recent.find((other) => other.at === at && other.failure?.explanation === failure?.explanation)
   if (known) return known
   const model = getReplicaModel(network.trace.plan)
   if (model === undefined)
     throw new Error(`The scenario "${network.trace.plan.scenario}" has no replica model.`)
-  const moment = { network, at, failure }
+  const moment = { network, at }
   const running = listRunningNodes(network.propagation, at)
-  const items = model.listItems(moment).map((item) => compareItem(item, running))
-  const comparison = { ...moment, model, running, items }
+  const items = model
+    .listItems(moment)
+    .map((item) => compareItem(failure ? withBlame(item, model, failure, at) : item, running))
+  const comparison = { ...moment, failure, model, running, items }
   recentComparisons.set(network, [comparison, ...recent.slice(0, 1)])
   return comparison
 }

@@ -32,7 +32,7 @@ function listAdds({ network, at }: Moment): Operation[] {
 }
 
 function compareCounter(moment: Moment): ReplicaItem {
-  const { network, at, failure } = moment
+  const { network, at } = moment
   const { values } = network.propagation
   const adds = listAdds(moment)
   const total = sumDeltas(adds)
@@ -55,8 +55,7 @@ function compareCounter(moment: Moment): ReplicaItem {
       const text = formatStored(reading)
       const number = reading.record?.value
       if (number === total) return { state: 'present', isExpected: true, text }
-      const isDue = at >= deadline || failure?.check.nodes?.some((named) => readings.get(named) === reading)
-      if (!isDue) return { state: 'stale', isExpected: false, text }
+      if (at < deadline) return { state: 'stale', isExpected: false, text }
       const detail =
         typeof number === 'number'
           ? `(${Math.abs(number - total)} too ${number > total ? 'high' : 'low'})`

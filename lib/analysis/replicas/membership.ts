@@ -2,7 +2,6 @@ import { pluralize } from '../../common/format.ts'
 import { getMemberHistory, type MembershipEntry, membershipEntryAt } from '../../rules/checks/membership.ts'
 import type { MembershipSpec } from '../../simulator/trace/replica-spec.ts'
 import { healthAt } from '../propagation/propagation.ts'
-import { isNamed } from './blame.ts'
 import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
 
 /** SWIM: each node's list must show the running members as alive, and omit those that crashed. */
@@ -21,7 +20,7 @@ export function createMembershipModel(spec: MembershipSpec): ReplicaModel {
   }
 }
 
-function compareMember(member: string, spec: MembershipSpec, { network, at, failure }: Moment): ReplicaItem {
+function compareMember(member: string, spec: MembershipSpec, { network, at }: Moment): ReplicaItem {
   const { propagation } = network
   const history = getMemberHistory(network, member)
   const isDown = healthAt(propagation, member, at) === 'down'
@@ -40,11 +39,10 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
     const since = Math.max(outageAt ?? 0, findOutage(observer) ?? 0)
     if (isDown) {
       const isOverdue = at >= since + spec.dropWithinMs
-      if (state === 'alive')
-        return isOverdue || isNamed(failure, member, observer) ? 'wrongly alive' : undefined
+      if (state === 'alive') return isOverdue ? 'wrongly alive' : undefined
       return isOverdue ? 'still listed' : undefined
     }
-    if (state !== 'dropped') return isNamed(failure, member, observer) ? 'wrongly suspected' : undefined
+    if (state !== 'dropped') return undefined
     const isOverdue = observer !== member && at >= since + spec.rejoinWithinMs
     return outageAt === undefined || isOverdue ? 'wrongly removed' : undefined
   }
@@ -53,7 +51,7 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
   const wasPartitioned = network.partitions.some(
     ({ from, to }) => from <= at && at < to + spec.rejoinWithinMs,
   )
-  const isExcused = network.isLive && wasPartitioned && failure === undefined
+  const isExcused = network.isLive && wasPartitioned
 
   return {
     label: member,
@@ -74,9 +72,9 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
         detail: entry.incarnation > 0 && entry.state !== 'dropped' ? `#${entry.incarnation}` : undefined,
       }
     },
-    describeMark: (mark, where) =>
+    describeMark: (_mark, where) =>
       isDown
         ? `${member} crashed, but is still listed by ${where}`
-        : `${member} is alive, but ${mark === 'wrongly removed' ? "isn't listed" : 'is suspected'} by ${where}`,
+        : `${member} is alive, but isn't listed by ${where}`,
   }
 }

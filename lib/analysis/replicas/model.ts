@@ -1,4 +1,3 @@
-import type { LocatedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
 
@@ -20,8 +19,8 @@ export type ReplicaModel = {
   nodeTotals?: { heading: string; count(moment: Moment, node: string): number }[]
 }
 
-/** A run at a simulated time in ms. `failure` is set once the clock has reached it. */
-export type Moment = { network: NetworkView; at: number; failure?: LocatedFailure | undefined }
+/** A run at a simulated time in ms. */
+export type Moment = { network: NetworkView; at: number }
 
 /** One value, key, counter or member. */
 export type ReplicaItem = {
@@ -49,7 +48,7 @@ export type Replica = {
   state: 'origin' | 'present' | 'absent' | 'stale' | 'suspect'
   /** Whether it's the expected state, even if it arrived late. */
   isExpected: boolean
-  /** Set only if the state is impossible, it misses its deadline, or the failed check names it. */
+  /** Set only if the state is impossible, or it misses its deadline. */
   mark?: Mark | undefined
   /** The write that the mark is about, if the item is a key. */
   markedEntry?: PropagatedValue | undefined
@@ -65,10 +64,8 @@ export const marks = [
   'wrongly alive',
   'still listed',
   'wrongly removed',
-  'wrongly suspected',
   'wrong',
   'diverged',
-  'duplicated',
   'missing',
   'late',
 ] as const

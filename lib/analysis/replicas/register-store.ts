@@ -1,9 +1,7 @@
-import { isDeepStrictEqual } from 'node:util'
 import { abbreviateValue, estimateWidth } from '../../common/abbreviate.ts'
 import { groupBy, sum } from '../../common/collections.ts'
 import { formatKey, formatValue, pluralize } from '../../common/format.ts'
 import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
-import { findCauseStep } from '../../rules/checks/steps.ts'
 import { isLwwMode } from '../../rules/checks/store/write-order.ts'
 import type { RegisterStoreSpec } from '../../simulator/trace/replica-spec.ts'
 import { formatClockSkew } from '../propagation/active-faults.ts'
@@ -19,7 +17,6 @@ import {
   type PropagatedValue,
   presenceAt,
 } from '../propagation/propagation.ts'
-import { findMissingValue, findRepeat } from './blame.ts'
 import { createDeadline } from './deadline.ts'
 import {
   conjugateMark,
@@ -91,36 +88,22 @@ type KeyError = { mark: Mark; entry: PropagatedValue }
 
 /** What is known about one key across the cluster, at one moment. */
 type KeyStatus = {
-  key: string
   writes: RegisterWrite[]
   /** The entries that some node holds. */
   current: PropagatedValue[]
   expected: ExpectedKey
-  /** The write and the node that the failed check names. */
-  blamed: PropagatedValue | undefined
-  blamedNode: string | undefined
-  /** The deadline has passed, or the failed check names several possible winners. */
-  isDueEverywhere: boolean
+  isOverdue: boolean
 }
 
 function assessKey({ key, entries }: Register, keepsSiblings: boolean, moment: Moment): KeyStatus {
-  const { network, at, failure } = moment
+  const { network, at } = moment
   const writes = (getRegisterWrites(network).get(key) ?? []).filter(({ received }) => received.at <= at)
   const current = entries.filter((entry) => listHolders(entry, at).length > 0)
-  const winners = listNamedWinners(entries, moment)
-  const missing = findMissingValue(failure)
-  const blamedNode = missing?.node ?? failure?.node
-  const blamed =
-    winners.length > 1 ? undefined : (winners[0] ?? entries.find((entry) => entry === missing?.value))
   const survivors = [...new Set(findSurvivingWrites(writes, keepsSiblings).map(({ entry }) => entry))]
-  const expected: ExpectedKey =
-    winners.length === 0 && keepsSiblings
-      ? { entries: survivors, isUndecided: false }
-      : pickWinner(winners.length > 0 ? winners : survivors, current, blamed)
+  const expected = keepsSiblings ? { entries: survivors, isUndecided: false } : pickWinner(survivors, current)
   const getChangedAt = () => entries.reduce((last, entry) => Math.max(last, getLastChange(entry, at)), 0)
   const isOverdue = at >= createDeadline(network, at)(getChangedAt)
-  const isDueEverywhere = isOverdue || winners.length > 1
-  return { key, writes, current, expected, blamed, blamedNode, isDueEverywhere }
+  return { writes, current, expected, isOverdue }
 }
 
 function listHeld(node: string, current: PropagatedValue[], at: number): PropagatedValue[] {
@@ -131,24 +114,18 @@ function isExpected(held: PropagatedValue[], { entries, isUndecided }: ExpectedK
   return !isUndecided && held.length === entries.length && held.every((entry) => entries.includes(entry))
 }
 
-function findError(node: string, status: KeyStatus, moment: Moment): KeyError | undefined {
-  const { key, current, expected, blamed, blamedNode, isDueEverywhere } = status
-  const { at, failure } = moment
+function findError(
+  node: string,
+  { current, expected, isOverdue }: KeyStatus,
+  { at }: Moment,
+): KeyError | undefined {
   const held = listHeld(node, current, at)
-  const repeated = held.find(({ value }) => value === findRepeat(failure, node)?.value)
-  if (repeated) return { mark: 'duplicated', entry: repeated }
-  const lostSibling = node === blamedNode && failure?.check.reason === 'missing-sibling'
-  // Writes of equal values share one entry, so the node can appear to hold the write that it lost.
-  if (blamed && lostSibling && presenceAt(blamed, node, failure.at)) return { mark: 'lost', entry: blamed }
-  if (isExpected(held, expected)) return undefined
+  if (!isOverdue || isExpected(held, expected)) return undefined
   const wasDiscarded = (entry: PropagatedValue) => findRemoval(entry, node, at)?.kind === 'forget'
-  const missesBlamedWrite = blamed && (node === blamedNode || !blamed.presence.has(node))
-  const isDue = isDueEverywhere || missesBlamedWrite || contradictsCheck(node, key, held, moment)
   const lacking = expected.isUndecided ? [] : expected.entries.filter((entry) => !held.includes(entry))
   const isGone = (entry: PropagatedValue) => wasDiscarded(entry) || !current.includes(entry)
-  const lost = lacking.find((entry) => (isDue || entry === blamed) && isGone(entry))
+  const lost = lacking.find(isGone)
   if (lost) return { mark: 'lost', entry: lost }
-  if (!isDue) return undefined
   const extras = held.filter((entry) => !expected.entries.includes(entry))
   const resurrected = extras.find(wasDiscarded)
   if (resurrected) return { mark: 'resurrected', entry: resurrected }
@@ -215,37 +192,11 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
   }
 }
 
-/** The writes that the failed check allows to win. That holds only while the key has the writes that the check saw. */
-function listNamedWinners(entries: PropagatedValue[], { at, failure }: Moment): PropagatedValue[] {
-  const winners = entries.filter(({ value }) => failure?.check.winners?.includes(value))
-  const isWrittenBy = (entry: PropagatedValue, time: number) => (entry.written?.at ?? 0) <= time
-  const isOutdated = entries.some(
-    (entry) => isWrittenBy(entry, at) !== (winners.includes(entry) || isWrittenBy(entry, failure?.at ?? at)),
-  )
-  return isOutdated ? [] : winners
-}
-
-/** Of several writes that may win, the failed check knows the right one. Otherwise, one that no node holds has lost. */
-function pickWinner(
-  candidates: PropagatedValue[],
-  current: PropagatedValue[],
-  blamed: PropagatedValue | undefined,
-): ExpectedKey {
-  if (blamed && candidates.includes(blamed)) return { entries: [blamed], isUndecided: false }
+/** Of several writes that may win, one that no node holds has lost. */
+function pickWinner(candidates: PropagatedValue[], current: PropagatedValue[]): ExpectedKey {
   const held = candidates.filter((entry) => current.includes(entry))
   const entries = held.length > 0 ? held : candidates
   return { entries, isUndecided: entries.length > 1 }
-}
-
-/** Whether the replica is still in the state that the failed check found to be wrong. */
-function contradictsCheck(node: string, key: string, held: PropagatedValue[], { failure }: Moment): boolean {
-  const comparison = findCauseStep(failure?.check.steps ?? [])?.comparison
-  if (comparison?.node !== node || comparison.subject !== key) return false
-  const wrong = comparison.rows.filter(({ role, value }) => role === 'has' && value !== undefined)
-  return (
-    wrong.length === held.length &&
-    wrong.every(({ value }) => held.some(({ record }) => isDeepStrictEqual(record?.value, value)))
-  )
 }
 
 /** The newest write, if it was acknowledged and no node holds it. Last-writer-wins allows that, but it's worth seeing. */
@@ -289,6 +240,5 @@ const maxValueLength = 20
 const formatShort = (entry: PropagatedValue) => abbreviateValue(formatStored(entry), maxValueLength, '...')
 
 function describeError({ mark, entry }: KeyError, held: PropagatedValue[]): string {
-  if (mark === 'lost' && held.includes(entry)) return `(lost another ${formatShort(entry)})`
   return held.length === 1 && held[0] === entry ? `(${mark})` : `(${mark} ${formatShort(entry)})`
 }

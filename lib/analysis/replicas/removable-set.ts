@@ -1,8 +1,6 @@
 import { judgeElement, type Presence, type SetDeviation } from '../../rules/checks/sets/set-model.ts'
-import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { RemovableSetSpec } from '../../simulator/trace/replica-spec.ts'
 import type { PresenceSpan } from '../../simulator/trace/replica-state.ts'
-import type { LocatedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import {
   findRemoval,
@@ -11,7 +9,6 @@ import {
   type PropagatedValue,
   presenceAt,
 } from '../propagation/propagation.ts'
-import { findMissingValue, findRepeat, isNamed } from './blame.ts'
 import {
   describeElement,
   type Element,
@@ -67,56 +64,31 @@ function expectElement(network: NetworkView, spec: RemovableSetSpec, element: El
   return expectation
 }
 
-/** The node that the failed check found to be wrong about its element, and the state that it expected there. */
-function findBlame(failure: LocatedFailure): { node: string | undefined; expected: Presence } | undefined {
-  const { check, value, at } = failure
-  const row = findCauseStep(check.steps ?? [])?.comparison?.rows.find(({ role }) => role === 'expected')
-  if (row?.element === 'absent') return { node: failure.node, expected: 'absent' }
-  if (row === undefined) {
-    const overdue = check.steps?.findLast(({ kind }) => kind === 'missing')
-    // If two sets merely disagree, the one that lacks the element may be the correct one.
-    if (overdue === undefined) return undefined
-    const node = overdue.link?.to ?? overdue.node ?? ''
-    if (value && presenceAt(value, node, at)) return { node, expected: 'absent' }
-  }
-  return { node: findMissingValue(failure)?.node, expected: 'present' }
-}
-
 function compareElement(element: Element, { outcome, deviations }: Expectation, moment: Moment): ReplicaItem {
-  const { network, at, failure } = moment
+  const { network, at } = moment
   const { value, deadline } = element
   const { propagation } = network
-  const blame = failure?.value === value ? findBlame(failure) : undefined
-  const isBlamed = (node: string, expected: Presence) =>
-    isNamed(failure, value.value, node) || (blame?.node === node && blame.expected === expected)
   const findDeviation = (node: string, expected: Presence, sinceId = 0) =>
     deviations.find(
       ({ event, ...other }) =>
         other.node === node && other.expected === expected && event.id >= sinceId && event.at <= at,
     )
 
-  function isLate(node: string, arrivedAt: number): boolean {
-    const missedCheck = failure && isNamed(failure, value.value, node) && arrivedAt > failure.at
-    return missedCheck || (arrivedAt > deadline && !hasRemoves(element))
-  }
-
   function markPresent(node: string, { from, startEvent }: PresenceSpan): Mark | undefined {
-    if (failure?.check.value === value.value && findRepeat(failure, node)) return 'duplicated'
     if (outcome === 'unwritten') return 'wrong'
-    if (outcome === 'present') return isLate(node, from) ? 'late' : undefined
+    if (outcome === 'present') return from > deadline && !hasRemoves(element) ? 'late' : undefined
     const deviation = findDeviation(node, 'absent', startEvent.id)
     if (deviation) return deviation.update || deviation.reason === 'not-added' ? 'wrong' : 'resurrected'
-    if (outcome !== 'absent' || !(at >= deadline || isBlamed(node, 'absent'))) return undefined
+    if (outcome !== 'absent' || at < deadline) return undefined
     return findRemoval(value, node, at)?.kind === 'forget' ? 'resurrected' : 'wrong'
   }
 
   function markAbsent(node: string): Mark | undefined {
-    const isOwed = outcome === 'either' && isBlamed(node, 'present') && !hasRemoves(element)
-    if (outcome !== 'present' && !isOwed) return undefined
+    if (outcome !== 'present') return undefined
     const removal = findRemoval(value, node, at)
     if (findDeviation(node, 'present', removal?.id) || (removal?.kind === 'forget' && !hasRemoves(element)))
       return 'lost'
-    if (at < deadline && !isBlamed(node, 'present')) return undefined
+    if (at < deadline) return undefined
     if (removal) return 'lost'
     const arrival = value.presence.get(node)?.find(({ from }) => from > at)
     return arrival && markPresent(node, arrival) === 'late' ? 'late' : 'missing'

@@ -1,8 +1,9 @@
 import { estimateWidth } from '../../common/abbreviate.ts'
 import { formatDuration } from '../../common/format.ts'
-import type { LocatedFailure } from '../propagation/failure.ts'
+import type { ExplainedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
+import { isUnreadable } from '../propagation/unreadable.ts'
 import { compareReplicas, type ReplicaComparison } from '../replicas/compare.ts'
 import { type ComparedItem, marks } from '../replicas/model.ts'
 import { getReplicaModel } from '../replicas/models.ts'
@@ -14,7 +15,7 @@ import { describePartition, listNodeLines } from './nodes.ts'
 import { describeOmittedItems, describeOmittedNodes, pickItems, sliceAround } from './window.ts'
 
 export type FrameOptions = {
-  failure?: LocatedFailure | undefined
+  failure?: ExplainedFailure | undefined
   /** The frame windows its rows to this many, counting dividers. It has one more if that leaves none out. */
   maxRows?: number
   /** Overrides the layout that suits the run. A row per node also shows each node's traffic. */
@@ -52,7 +53,7 @@ export function buildTableFrame(network: NetworkView, at: number, options: Frame
   const { rows = hasItemRows(network) ? 'items' : 'nodes', maxRows = maxLines } = options
   const layOut = rows === 'items' ? layOutByItem : layOutByNode
   return {
-    headline: writeHeadline(comparison, marked, items.length < whole.items.length),
+    headline: options.failure ? '' : writeHeadline(comparison, marked, items.length < whole.items.length),
     marks: marked.flatMap(({ label, marked: found }) => (found ? { label, ...found } : [])),
     partition: describePartition(network, at),
     ...layOut(comparison, {
@@ -88,7 +89,6 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
     : items.reduce((widest, item) => Math.max(widest, measureCell(comparison, item)), 2)
   const summaries = listItemColumns(comparison)
   const shown = pickItems(comparison, options)
-  const bucketMs = getLatencyBucketMs(comparison)
   return {
     corner: model.noun,
     labelWidth: Math.min(
@@ -110,8 +110,22 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
     isCompact,
     omittedColumns: [0, 0],
     omittedRows: describeOmittedItems(comparison, shown),
-    caption: isCompact && bucketMs ? `1-9 latency in ${formatDuration(bucketMs)} steps` : undefined,
+    caption: isCompact ? explainCharacters(comparison) : undefined,
   }
+}
+
+/** A failed run has no expected state for a glyph to stand for, so its compact cells show which nodes agree. */
+const hasLetters = ({ failure, model }: ReplicaComparison) => failure !== undefined && model.hasText === true
+
+function explainCharacters(comparison: ReplicaComparison): string | undefined {
+  if (hasLetters(comparison)) return 'in a row, equal letters are equal values'
+  const bucketMs = getLatencyBucketMs(comparison)
+  return bucketMs ? `1-9 latency in ${formatDuration(bucketMs)} steps` : undefined
+}
+
+function toLetter(text: string, { replicas }: ComparedItem): string | undefined {
+  const distinct = [...new Set(replicas.flatMap((replica) => replica.text ?? []))]
+  return 'abcdefghijklmnopqrstuvwxyz'[distinct.indexOf(text)]
 }
 
 function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): Layout {
@@ -122,8 +136,10 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
   const { before, visible, after } = sliceAround(items, focus ? items.indexOf(focus) : 0, maxLines)
   const summaries = listNodeColumns(comparison, options.rows === 'nodes')
   const allNodes = listNodeLines(network, at, options.node)
-  // Two rows are summaries.
-  const room = Math.max(1, maxRows - (allNodes.length + 1 <= maxRows ? 1 : 2))
+  const summaryRows = comparison.failure ? 0 : 2
+  // If every node fits, no line is needed to count the others.
+  const fits = allNodes.length + summaryRows <= maxRows + 1
+  const room = Math.max(1, maxRows - summaryRows + Number(fits))
   const hasDividers = allNodes.length + allNodes.filter(({ divider }) => divider).length <= room
   const focusNode = options.node ?? focus?.marked?.nodes[0]
   const nodes = sliceAround(
@@ -146,11 +162,9 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
       ],
     }),
   )
-  const rows = [
-    buildSummaryRow(expectedColumn(comparison)),
-    ...nodeRows,
-    buildSummaryRow(totalColumn(comparison)),
-  ]
+  const rows = comparison.failure
+    ? nodeRows
+    : [buildSummaryRow(expectedColumn(comparison)), ...nodeRows, buildSummaryRow(totalColumn(comparison))]
   const itemColumns = visible.map(
     (item): FrameColumn => ({
       label: item.label,
@@ -187,8 +201,12 @@ function buildCell(comparison: ReplicaComparison, item: ComparedItem, node: stri
   if (position === -1) return { state: 'down', status: 'pending' }
   const replica = item.replicas[position]
   if (replica === undefined) return {}
+  if (isUnreadable(comparison.network, node, comparison.at)) return { state: 'unreadable', status: 'pending' }
   return {
     ...toFrameCell(replica),
+    // Green would say that the replica is correct, which the explanation doesn't.
+    ...(comparison.failure && !replica.mark && { status: 'pending' }),
+    ...(hasLetters(comparison) && replica.text && { character: toLetter(replica.text, item) }),
     ...(replica.state === 'present' && measureLatency(comparison, item, node)),
   }
 }

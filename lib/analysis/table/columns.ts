@@ -17,12 +17,14 @@ const createNumeric = (label: string, width: number): FrameColumn => ({
 })
 
 export function listItemColumns(comparison: ReplicaComparison): Summary<ComparedItem>[] {
+  const times = getLatencyLimit(comparison) ? [slowestColumn(comparison)] : []
+  if (comparison.failure) return comparison.model.isWriteOnce ? [totalColumn(comparison), ...times] : []
   // The headline already names a single mark.
   const hasSeveralMarks = comparison.items.filter(({ marked }) => marked).length > 1
   return [
     totalColumn(comparison),
     ...(comparison.model.isWriteOnce ? [] : [expectedColumn(comparison)]),
-    ...(getLatencyLimit(comparison) ? [slowestColumn(comparison)] : []),
+    ...times,
     {
       column: { label: '', width: 'missing'.length, isSummary: true, grows: true },
       getCell: ({ marked }) => (marked && hasSeveralMarks ? { text: marked.mark, status: 'wrong' } : {}),
@@ -77,7 +79,7 @@ export function listNodeColumns(comparison: ReplicaComparison, hasTraffic: boole
   // Only the values that clients wrote can be recognized in messages.
   const hasDuplicates = hasTraffic && network.propagation.values.some(({ written }) => written)
   return [
-    ...(items.length > 1 ? [correct] : []),
+    ...(items.length > 1 && !comparison.failure ? [correct] : []),
     ...(model.nodeTotals ?? []).map(({ heading, count }) =>
       countColumn(heading, (node) => count(comparison, node)),
     ),

@@ -2,6 +2,7 @@ import type { Mark, Replica } from '../replicas/model.ts'
 
 /** A table at one instant, as plain data. Every renderer only draws it. Widths hold for the whole run. */
 export type TableFrame = {
+  /** Empty for a failed run, whose table goes under the headline of its explanation. */
   headline: string
   /** The marked items, worst first. If there are any, the headline is about the first. */
   marks: { label: string; mark: Mark; nodes: string[] }[]
@@ -46,7 +47,7 @@ export type FrameCell = {
   /** `pending` is neither right nor wrong yet. A cell without a status is a plain figure. */
   status?: 'correct' | 'pending' | 'wrong' | undefined
   /** Set for a replica. */
-  state?: Replica['state'] | 'down' | 'paused' | undefined
+  state?: Replica['state'] | 'down' | 'paused' | 'unreadable' | undefined
   text?: string | undefined
   /** Follows `text` if there's room. */
   detail?: string | undefined

@@ -1,6 +1,7 @@
-import type { LocatedFailure } from '../propagation/failure.ts'
+import type { ExplainedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { healthAt } from '../propagation/propagation.ts'
+import { withBlame } from '../replicas/failed-run.ts'
 import { getReplicaModel } from '../replicas/models.ts'
 import { type FrameCell, toFrameCell } from './frame.ts'
 
@@ -12,14 +13,14 @@ export function buildLanes(
   network: NetworkView,
   label: string,
   times: number[],
-  failed?: LocatedFailure,
+  failure?: ExplainedFailure,
 ): Lane[] {
   const model = getReplicaModel(network.trace.plan)
   const lanes = network.propagation.nodes.map((node): Lane => ({ node, cells: [] }))
   for (const at of times) {
-    const failure = failed && failed.at <= at ? failed : undefined
-    const item = model?.listItems({ network, at, failure }).find((other) => other.label === label)
-    if (item === undefined) continue
+    const judged = model?.listItems({ network, at }).find((other) => other.label === label)
+    if (model === undefined || judged === undefined) continue
+    const item = failure ? withBlame(judged, model, failure, at) : judged
     for (const { node, cells } of lanes) {
       const health = healthAt(network.propagation, node, at)
       const cell: FrameCell =

@@ -40,10 +40,14 @@ export function pickItems(
     return all.filter((item) => kept.includes(item))
   }
   const incomplete = all.filter((item) => !isComplete(item))
-  const isOnlyLate = marked.every((item) => item.marked?.mark === 'late')
-  // Once playback reaches a failure, the items that it affects matter more than the newest.
-  if (followsNewest && failure && !isOnlyLate)
-    return keepFirst([...marked, ...incomplete, ...all.toReversed()])
+  // Once playback reaches a failure, the items that it's about matter more than the newest.
+  if (followsNewest && failure && failure.at <= comparison.at)
+    return keepFirst([
+      ...marked,
+      ...all.filter((item) => item === selected),
+      ...incomplete,
+      ...all.toReversed(),
+    ])
 
   // Under load, the newest few values have barely left their origin. A sample of them shows every stage of the spread.
   const concurrency = followsNewest && model.isWriteOnce ? measureConcurrency(network) : 0
@@ -56,7 +60,7 @@ export function pickItems(
     ? candidates.length
     : candidates.indexOf(selected ?? (marked[0] as ComparedItem))
   const pick = (size: number) => sliceAround(candidates, focus, size).visible
-  const isTimed = isOnlyLate && marked.length === 0 && getLatencyLimit(comparison) !== undefined
+  const isTimed = marked.length === 0 && getLatencyLimit(comparison) !== undefined
   const worst = isTimed ? maxBy(all, (item) => measureSpread(comparison, item)) : marked[0]
   const listed = pick(maxRows)
   const isWorstHidden = worst !== undefined && !listed.includes(worst)
@@ -67,9 +71,13 @@ export function pickItems(
 }
 
 /** For example, "6 more values, of which 1 is everywhere". */
-export function describeOmittedItems({ model, items }: ReplicaComparison, shown: ComparedItem[]): string {
+export function describeOmittedItems(
+  { model, items, failure }: ReplicaComparison,
+  shown: ComparedItem[],
+): string {
   const omitted = items.filter((item) => item.exists && !shown.includes(item))
   if (omitted.length === 0) return ''
+  if (failure && !model.isWriteOnce) return pluralize(omitted.length, `more ${model.noun}`)
   const { length } = omitted.filter(isComplete)
   const state = `${length === 1 ? 'is' : 'are'} ${model.isWriteOnce ? '' : 'as expected '}everywhere`
   const share = length === omitted.length ? 'which' : `of which ${formatNumber(length)}`

@@ -42,7 +42,7 @@ export function renderReportSection({
   const reported = bundle && isShipped(bundle.file) ? undefined : input.report.explanation
   const explanation = reported ?? (trace && explainReport(input.report, trace))
   const steps = explanation?.events.map(toPageStep) ?? (crash ? [toCrashStep(crash, report)] : [])
-  const run = trace && buildRunData({ viewer: createViewer(trace, check), steps, bundle })
+  const run = trace && buildRunData({ viewer: createViewer(trace, check, { explanation }), steps, bundle })
   const notes: string[] = []
   const [source] = run ? [] : sanitizeData(listPageSources(bundle, [], (note) => notes.push(note)))
   return renderToString(

@@ -47,7 +47,7 @@ const explanation = `
 .lanes > * { position: relative; }
 .lanes > .lifeline { position: absolute; inset-block: 0; border-left: 2px solid var(--strong-line); opacity: .5; }
 .sentence, .change { left: .5rem; padding: 0 .25rem; border-radius: .25rem; background: var(--fill); }
-.sentence.missing { color: var(--bad); font-weight: 600; } .sentence.fault { background: var(--warn-soft); color: var(--warn); }
+.sentence.missing, .sentence.error { color: var(--bad); font-weight: 600; } .sentence.fault { background: var(--warn-soft); color: var(--warn); }
 .change { border: 1px solid; color: var(--accent); font: .8125rem/1.5 var(--mono); }
 .arrow { margin-bottom: .375rem; padding: 0 .875rem .125rem; border-bottom: 2px solid; font: .8125rem/1.5 var(--mono); text-align: center; }
 .arrow::after { content: ''; position: absolute; bottom: -7px; width: 12px; height: 12px;

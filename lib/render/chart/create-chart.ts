@@ -1,4 +1,4 @@
-import type { LocatedFailure } from '../../analysis/propagation/failure.ts'
+import type { ExplainedFailure } from '../../analysis/propagation/failure.ts'
 import type { NetworkView } from '../../analysis/propagation/network-view.ts'
 import type { RunChart } from './chart-model.ts'
 import { createCountChart } from './count-chart.ts'
@@ -11,7 +11,7 @@ import { createMembershipChart } from './membership-chart.ts'
  */
 export function createRunChart(
   network: NetworkView,
-  focus: LocatedFailure | undefined,
+  focus: ExplainedFailure | undefined,
   preferredNode = network.trace.plan.nodes.find((node) => node === focus?.check.value) ?? focus?.node,
 ): RunChart | undefined {
   // A chart begins at time 0, so it has nothing to show of a run that ended during startup.

@@ -1,4 +1,4 @@
-import type { LocatedFailure } from '../../analysis/propagation/failure.ts'
+import type { ExplainedFailure } from '../../analysis/propagation/failure.ts'
 import type { NetworkView } from '../../analysis/propagation/network-view.ts'
 import { buildLanes, type Lane } from '../../analysis/table/lanes.ts'
 import { getMemberHistory } from '../../rules/checks/membership.ts'
@@ -13,7 +13,7 @@ const clockSamples = 80
 export function createMembershipChart(
   network: NetworkView,
   subject: string,
-  failure: LocatedFailure | undefined,
+  failure: ExplainedFailure | undefined,
 ): RunChart | undefined {
   const { health, end } = network.propagation
   const history = getMemberHistory(network, subject)

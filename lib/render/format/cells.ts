@@ -4,7 +4,10 @@ import type { Symbols } from './symbols.ts'
 
 // How a cell looks, in the terminal and in the browser. It can't import anything that needs Node.js.
 
+export const unreadableGlyph = '?'
+
 const stateLabels: Record<NonNullable<FrameCell['state']>, string> = {
+  unreadable: "couldn't be read",
   down: 'down',
   paused: 'paused',
   suspect: 'suspected',
@@ -22,6 +25,7 @@ export function getGlyph(
   if (state === undefined) return ''
   if (status === 'wrong') return symbols.failed
   if (isCompact && character) return character
+  if (state === 'unreadable') return unreadableGlyph
   return state === 'absent' ? symbols.empty : symbols.network[state]
 }
 

@@ -5,6 +5,7 @@ import { renderRunChart } from '../chart/task-chart.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderWholeHistory } from '../pictures/history/history-text.ts'
 import { buildViewerHistory, renderNotice } from '../pictures/history/viewer-history.ts'
+import { renderFailure, renderFailureHeadline } from '../pictures/table/failure-text.ts'
 import { renderFrame } from '../pictures/table/frame-text.ts'
 import { hasHistory } from '../viewer/table-view.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
@@ -17,18 +18,20 @@ export function renderPrintedTable(viewer: RunViewerState, style: RenderOptions)
   const { end, nodes } = network.propagation
   if (hasHistory(viewer))
     return [
+      ...renderFailureHeadline(viewer, style),
       ...renderWholeHistory(buildViewerHistory(viewer, style.width), style),
       ...renderNotice(viewer, style),
     ]
   if (hasReplicaState(network)) {
     const at = focus?.at ?? end
     const frame = buildTableFrame(network, at, { failure: focus, item: focus?.value, isFollowing: true })
-    const time = at < end ? ` at ${formatExactTime(at)}` : ''
-    return renderFrame({ ...frame, headline: frame.headline + time }, { ...style, height: Infinity })
+    const heading = focus ? [...renderFailure(viewer, style), `The replicas at ${formatExactTime(at)}:`] : []
+    return [...heading, ...renderFrame(frame, { ...style, height: Infinity })]
   }
   if (chart === undefined) return []
   const observer = nodes.find((node) => node !== chart.subject) ?? ''
   return [
+    ...renderFailure(viewer, style),
     style.paint('strong', chart.summary(end, observer)),
     ...renderRunChart(chart, end, observer, { ...style, height: chartHeight }),
   ]

@@ -1,4 +1,4 @@
-import type { LocatedFailure } from '../../analysis/propagation/failure.ts'
+import type { ExplainedFailure } from '../../analysis/propagation/failure.ts'
 import type { NetworkView } from '../../analysis/propagation/network-view.ts'
 import type { ValueFlow } from '../../analysis/propagation/value-flow.ts'
 import type { Timeline } from './timeline.ts'
@@ -11,7 +11,7 @@ import type { Timeline } from './timeline.ts'
 export function findKeyframes(
   { propagation, partitions, trace }: NetworkView,
   { value, transmissions }: ValueFlow,
-  focus: LocatedFailure | undefined,
+  focus: ExplainedFailure | undefined,
 ): number[] {
   const failureTimes = focus === undefined ? [] : [...listFailureTimes(focus), trace.end.at]
   const presenceTimes = [...(value?.presence.values() ?? [])].flat().flatMap(({ from, to }) => [from, to])
@@ -41,8 +41,8 @@ export function findKeyframes(
   return [...finite, ...faultTimes.filter((at) => start <= at && at <= last)]
 }
 
-export const listFailureTimes = ({ check: { steps = [] }, at }: LocatedFailure) => [
-  ...steps.map((step) => step.at),
+export const listFailureTimes = ({ explanation, at }: ExplainedFailure) => [
+  ...explanation.events.map((event) => event.at),
   at,
 ]
 

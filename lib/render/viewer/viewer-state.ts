@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type LocatedFailure, locateFailure } from '../../analysis/propagation/failure.ts'
+import { explainFailure } from '../../analysis/explain/explain.ts'
+import { type ExplainedFailure, toExplainedFailure } from '../../analysis/propagation/failure.ts'
 import { buildNetworkView, type NetworkView } from '../../analysis/propagation/network-view.ts'
 import {
   getLastChange,
@@ -10,7 +11,9 @@ import {
 } from '../../analysis/propagation/propagation.ts'
 import { buildValueFlow, type ValueFlow } from '../../analysis/propagation/value-flow.ts'
 import { maxBy } from '../../common/collections.ts'
+import type { Explanation } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
+import { Run } from '../../rules/checks/run.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { RunChart } from '../chart/chart-model.ts'
 import { createRunChart } from '../chart/create-chart.ts'
@@ -27,7 +30,7 @@ import {
 export type RunViewerState = {
   network: NetworkView
   /** Undefined if the run passed. */
-  focus: LocatedFailure | undefined
+  focus: ExplainedFailure | undefined
   /** The task's own chart, which follows a node instead of a value. */
   chart: RunChart | undefined
   flow: ValueFlow
@@ -44,14 +47,19 @@ export type RunViewerState = {
   isChangedRerun?: true
 }
 
-/** A failing run opens when it breaks the rule. A passing run is paused at its end, unless `autoplay` is set. */
+/** `explanation` is the one that the run's report has. Without it, the viewer explains the check itself, without code. */
+type ViewerOptions = { autoplay?: boolean; explanation?: Explanation | undefined }
+
+/** A failing run opens at the end of its explanation. A passing run is paused at its end, unless `autoplay` is set. */
 export function createViewer(
   trace: Trace,
   check: CheckResult | undefined,
-  { autoplay = false } = {},
+  { autoplay = false, explanation }: ViewerOptions = {},
 ): RunViewerState {
   const network = buildNetworkView(trace)
-  const focus = check && locateFailure(check, network)
+  const focus =
+    check &&
+    toExplainedFailure(check, explanation ?? explainFailure(check, new Run(trace, network.index)), network)
   const chart = createRunChart(network, focus)
   const value = chart ? undefined : pickValue(network, focus)
   const viewer = selectValue(
@@ -66,6 +74,15 @@ export function createViewer(
     value,
   )
   return focus ? goToFailure(viewer) : { ...viewer, at: viewer.timeline.at(autoplay ? 0 : -1)?.at ?? 0 }
+}
+
+/** Recording the code can add events to an explanation, and change the one that it points at. */
+export function updateExplanation(viewer: RunViewerState, explanation: Explanation): RunViewerState {
+  const { focus, network, flow } = viewer
+  if (focus === undefined || focus.explanation === explanation) return viewer
+  const updated = toExplainedFailure(focus.check, explanation, network)
+  const at = viewer.at === focus.at ? updated.at : viewer.at
+  return selectValue({ ...viewer, focus: updated, at }, flow.value)
 }
 
 export function goToFailure(viewer: RunViewerState): RunViewerState {
@@ -152,7 +169,7 @@ function findLastReceiver(value: PropagatedValue | undefined): string | undefine
 }
 
 /** A failure that names no value, such as a crash, is most likely about the one that changed last. */
-function pickValue(network: NetworkView, focus: LocatedFailure | undefined): PropagatedValue | undefined {
+function pickValue(network: NetworkView, focus: ExplainedFailure | undefined): PropagatedValue | undefined {
   if (focus === undefined) return pickFeaturedValue(network)
   const { propagation } = network
   const { value, at } = focus

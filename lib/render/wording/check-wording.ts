@@ -1,5 +1,4 @@
-import { getFailureTime } from '../../analysis/propagation/failure.ts'
-import { formatNumber, formatTime, pluralize } from '../../common/format.ts'
+import { formatNumber, pluralize } from '../../common/format.ts'
 import { type CheckResult, failedChecks, type Report } from '../../report/report.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { Tone } from '../format/paint.ts'
@@ -38,14 +37,13 @@ export function getCheckBadge(
   }
 }
 
-export function describeRun({ scenario, shape, seed, at, steps, size, shrunkFrom }: CheckResult): string {
+export function describeRun({ scenario, shape, seed, size, shrunkFrom }: CheckResult): string {
   if (scenario === undefined) return ''
   const name = shape === undefined ? scenario : `${scenario} (${shape})`
   const run = seed === undefined ? name : `${name}, seed ${seed}`
-  const time = at === undefined ? '' : `; fails at ${formatTime(getFailureTime(at, steps))}`
   const shrinkage = formatShrinkage(shrunkFrom, size)
   const shrunk = shrunkFrom === undefined ? '' : `, shrunk ${shrinkage}`.trimEnd()
-  return `Failing run: ${run}${shrunk}${time}.`
+  return `Failing run: ${run}${shrunk}.`
 }
 
 /** Mentions only the counts that shrank: "from 5 nodes to 2, and from 44 requests to 1". */

@@ -24,7 +24,7 @@ export type Violation = {
   value?: Value | undefined
   /** For a store, the key that the failure is about. If the run didn't observe it, grading repeats the run and does. */
   key?: string | undefined
-  /** The nodes that are wrong about `value` or, without one, at fault. The table marks them. */
+  /** The nodes that are wrong about `value` or, without one, at fault. */
   nodes?: string[] | undefined
   /** For a store whose timestamps don't decide: the entries that may win. Every replica must pick the same one. */
   winners?: Value[] | undefined

@@ -1,12 +1,14 @@
 import { type Body, isRecord, type Json, type Value } from '../protocol/message.ts'
-import type { ReplicaRecord, UnreadableReason } from '../trace/event.ts'
+import { areVectorsEqual, isVersionVector } from '../protocol/version-vector.ts'
+import type { ReplicaRecord, StoredVersion, UnreadableReason } from '../trace/event.ts'
 import { type KeyObserverConfig, listReadRequests, type ObserverConfig } from '../trace/plan.ts'
 import { formatStoreEntry } from '../trace/writes.ts'
 import type { ProgramInstance } from './program.ts'
 
 /** A change in a node's state since the previous observation, or a failure to read that state. */
 export type Observation =
-  | { kind: 'learn' | 'forget' | 'repeat'; value: Value; record?: ReplicaRecord }
+  | { kind: 'learn' | 'restamp'; value: Value; record?: ReplicaRecord; version?: StoredVersion }
+  | { kind: 'forget' | 'repeat'; value: Value; record?: ReplicaRecord }
   | { kind: 'unreadable'; reason: UnreadableReason; detail: string }
 
 /** A Maelstrom error code. */
@@ -26,6 +28,7 @@ export class StateObserver {
   #known = new Set<unknown>()
   #repeated = new Set<unknown>()
   readonly #records = new Map<Value, ReplicaRecord>()
+  #versions = new Map<Value, Json | undefined>()
   #reported = new Set<string>()
 
   constructor(config: ObserverConfig) {
@@ -58,6 +61,7 @@ export class StateObserver {
   #readKeys(config: KeyObserverConfig, replies: (Body | undefined)[]): Observation[] {
     const { reply: replyType, field, keys, each, part } = config
     const ids: string[] = []
+    const versions = new Map<Value, Json | undefined>()
     for (const [index, key] of keys.entries()) {
       const reply = replies[index]
       if (reply?.type === 'error' && reply.code === keyDoesNotExist) continue
@@ -71,9 +75,24 @@ export class StateObserver {
         const id = formatStoreEntry(key, value)
         if (!this.#records.has(id)) this.#records.set(id, { key, value })
         ids.push(id)
+        // Siblings with equal values share one entry, which then has no single version.
+        versions.set(id, versions.has(id) ? undefined : selectVersion(reply, item, each))
       }
     }
-    return this.#diffRecords(ids)
+    return this.#addVersions(this.#diffRecords(ids), versions)
+  }
+
+  #addVersions(observations: Observation[], versions: Map<Value, Json | undefined>): Observation[] {
+    for (const [value, version] of versions)
+      if (this.#versions.has(value) && !isSameVersion(this.#versions.get(value), version))
+        observations.push({ kind: 'restamp', value, record: this.#records.get(value) as ReplicaRecord })
+    this.#versions = versions
+    for (const observation of observations) {
+      if (observation.kind !== 'learn' && observation.kind !== 'restamp') continue
+      const version = versions.get(observation.value)
+      if (isVersion(version)) observation.version = version
+    }
+    return observations
   }
 
   #read(reply: Body | undefined): Observation[] {
@@ -183,6 +202,18 @@ export class StateObserver {
     this.#reported.add(detail)
     return [{ kind: 'unreadable', reason, detail }]
   }
+}
+
+/** Each sibling has its own vector, and a single value's timestamp is beside it in the reply. */
+function selectVersion(reply: Body, item: Json, hasSiblings = false): Json | undefined {
+  return hasSiblings && isRecord(item) ? item.vc : reply.ts
+}
+
+const isVersion = (value: Json | undefined) => typeof value === 'number' || isVersionVector(value)
+
+function isSameVersion(a: Json | undefined, b: Json | undefined): boolean {
+  if (a === b) return true
+  return isVersionVector(a) && isVersionVector(b) ? areVectorsEqual(a, b) : !isVersion(a) && !isVersion(b)
 }
 
 function selectPart(item: Json, part: string | undefined): Json {

@@ -1,4 +1,5 @@
 import type { Body, Json, Value } from '../protocol/message.ts'
+import type { VersionVector } from '../protocol/version-vector.ts'
 
 /**
  * An event in a run. `id` is its index in `Trace.events`, and `at` is simulated milliseconds with microsecond
@@ -23,8 +24,17 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
    * A value appeared in or disappeared from the node's observed state. In a real-time run, `at` is an estimate, and
    * `observedAt` is when a poll saw the change.
    */
-  | { kind: 'learn'; node: string; value: Value; record?: ReplicaRecord; observedAt?: number }
+  | {
+      kind: 'learn'
+      node: string
+      value: Value
+      record?: ReplicaRecord
+      version?: StoredVersion
+      observedAt?: number
+    }
   | { kind: 'forget'; node: string; value: Value; record?: ReplicaRecord; observedAt?: number }
+  /** A read returned an entry that the node already had, but with another version. */
+  | { kind: 'restamp'; node: string; value: Value; record?: ReplicaRecord; version?: StoredVersion }
   /** A value appeared more than once in a single read. */
   | { kind: 'repeat'; node: string; value: Value; record?: ReplicaRecord }
   /** The observer couldn't read the node's state. */
@@ -155,3 +165,6 @@ export type CapName =
   | 'work'
   /** The program needs a realm per node, and the cluster is too large for that. */
   | 'realms'
+
+/** The timestamp or version vector that a store's read returned with an entry. Only tables use it. */
+export type StoredVersion = number | VersionVector

@@ -113,6 +113,7 @@ function indexEvent(event: TraceEvent, trace: Trace, index: TraceIndex, pending:
     case 'heal':
     case 'timer':
     case 'repeat':
+    case 'restamp':
     case 'unreadable':
     case 'log':
       break

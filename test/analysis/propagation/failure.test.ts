@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { locateFailure } from '../../../lib/analysis/propagation/failure.ts'
+import type { ExplainedFailure } from '../../../lib/analysis/propagation/failure.ts'
 import { buildNetworkView } from '../../../lib/analysis/propagation/network-view.ts'
+import { createViewer } from '../../../lib/render/viewer/viewer-state.ts'
 import type { CheckResult } from '../../../lib/report/report.ts'
 import { type Step, step } from '../../../lib/rules/checks/steps.ts'
 import type { Operation, SentMessage } from '../../../lib/simulator/trace/trace-index.ts'
@@ -21,10 +22,11 @@ const [sent, received] = [step.sent(message), step.received(message)]
 const neverSent = step.neverSent(1267, 'n2', 'n3', 7)
 
 function explain(overrides: Partial<CheckResult>) {
-  return locateFailure(createCheck('delivery', 'Delivery', { status: 'failed', ...overrides }), network)
+  return createViewer(network.trace, createCheck('delivery', 'Delivery', { status: 'failed', ...overrides }))
+    .focus as ExplainedFailure
 }
 
-describe('locateFailure', () => {
+describe("a viewer's failure", () => {
   it('takes its value from the check, falling back to a step and then to the message that was sent', () => {
     expect(explain({ value: 42, steps: [neverSent] }).value?.value).toBe(42)
     expect(explain({ steps: [step.note(0, '', { value: 42 }), sent] }).value?.value).toBe(42)

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { locateFailure } from '../../../lib/analysis/propagation/failure.ts'
 import { buildLiveNetworkView, buildNetworkView } from '../../../lib/analysis/propagation/network-view.ts'
 import { getConvergence } from '../../../lib/analysis/replicas/agreement.ts'
 import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
 import { createPlaygroundPlan } from '../../../lib/playground/play/setup.ts'
 import { createLiveViewer } from '../../../lib/render/viewer/live-viewer.ts'
+import { createViewer } from '../../../lib/render/viewer/viewer-state.ts'
+import type { CheckResult } from '../../../lib/report/report.ts'
 import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
@@ -54,19 +55,19 @@ describe('a broadcast that a partition drops', () => {
     expect([2000, 3999, 4000].map((at) => listMarks(trace, at))).toEqual([[], [], [['missing', 'n3']]])
   })
 
-  it.each([
-    [4000, [7, 8]],
-    [3900, [7]],
-  ])('shares a failure at %d ms with other values only if that is their deadline', (at, values) => {
-    // The last write moves the run's own deadline to 4,500 ms.
-    const writes = [broadcast(100, 'n1', 7), broadcast(200, 'n1', 8), broadcast(3500, 'n1', 9)]
-    const trace = floodTrace(line(3), writes, { faults, expects: { convergeWithinMs: 1000 }, until: 4200 })
-    const network = buildNetworkView(trace)
-    const failure = locateFailure(
-      createCheck('convergence', 'Converges', { value: 7, nodes: ['n3'], at }),
-      network,
-    )
-    expect(buildTableFrame(network, at, { failure }).marks.map(({ label }) => Number(label))).toEqual(values)
+  it("has only its explanation's marks once a check has failed", () => {
+    const writes = [broadcast(100, 'n1', 7), broadcast(200, 'n1', 8)]
+    const trace = floodTrace(line(3), writes, { faults, expects: { convergeWithinMs: 1000 }, until: 9000 })
+    const listMarked = (details: Partial<CheckResult>) => {
+      const { network, focus } = createViewer(trace, createCheck('check', 'Check', { at: 5000, ...details }))
+      return buildTableFrame(network, 5000, { failure: focus }).marks.map(({ label, nodes }) => [
+        label,
+        ...nodes,
+      ])
+    }
+    expect(frameAt(trace, 5000).marks).toHaveLength(2)
+    expect(listMarked({ value: 7, nodes: ['n3'] })).toEqual([['7', 'n3']])
+    expect(listMarked({})).toEqual([])
   })
 
   it("isn't marked if the task doesn't promise delivery", () => {
@@ -163,16 +164,9 @@ it('takes no side while either of two writes may win', async () => {
     [100, node, { type: 'vv_write', key: 'x', value: node, context: {} }],
   ])
   const network = buildNetworkView(await play('4-epidemic-crdts/4-lww-data-loss', 'solution', requests))
-  const { values } = network.propagation
   const frame = buildTableFrame(network, 101)
   expect(findCell(frame, 'expected', '"x"').text).toBe('"n1" or "n2"')
   expect(['n1', 'n2'].map((node) => findCell(frame, node, '"x"').status)).toEqual(['pending', 'pending'])
-
-  const check = createCheck('convergence', 'Converges', { winners: values.map(({ value }) => value) })
-  const failure = { at: 101, node: 'n2', value: values[0], check }
-  expect(buildTableFrame(network, 101, { failure }).marks).toMatchObject([
-    { mark: 'diverged', nodes: ['n1', 'n2'] },
-  ])
 })
 
 describe('the totals of three nodes that lose every message', () => {

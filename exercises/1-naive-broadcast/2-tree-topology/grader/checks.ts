@@ -1,7 +1,7 @@
 import { fail, format, maxBy, type Run, step } from '#checks'
 import { describeMessageTypes, Forest, findCenters, findFirstArrivals, findValueForwards } from '#gossip'
 import { findWrites, broadcastWorkload as workload } from '#sets'
-import { type SentMessage, type Value, valueKey } from '#trace'
+import { isClient, type SentMessage, type Value, valueKey } from '#trace'
 
 /** Allows n − 1 forwards per value, one per tree edge. Fewer is fine, because values can share a message. */
 export function* limitsForwards(run: Run) {
@@ -45,13 +45,17 @@ export function* limitsForwards(run: Run) {
   })
 }
 
-/** Describes the first message to a node that had already been sent the value. */
+const maxShownCopies = 8
+
+/** Blames the first message to a node that had already been sent the value. A few copies are all shown, which draws their cycle. */
 function explainSecondCopy(copies: SentMessage[], value: Value) {
   for (const { event } of copies) {
     const first = copies.find((copy) => copy.event.dest === event.dest) as SentMessage
     if (first.event === event) continue
     const text = `${event.src} sent ${event.dest} a redundant copy in ${format.type(event.body.type)}.`
-    return [step.sent(first, value), step.event(event, text, value)]
+    const others = copies.length <= maxShownCopies ? copies.filter((copy) => copy.event !== event) : [first]
+    const forwards = others.filter((copy) => copy === first || !isClient(copy.event.src))
+    return [...forwards.map((copy) => step.sent(copy, value)), step.cause(step.event(event, text, value))]
   }
   return undefined
 }

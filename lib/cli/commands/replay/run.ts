@@ -84,7 +84,7 @@ function findRunId({ args: [name = ''], context }: ReplayInvocation): string {
 
 function renderTable(report: Report, trace: Trace, style: RenderOptions): string[] {
   const check = createCrashCheck(report, trace) ?? findLeadingCheck(report)
-  return renderPrintedTable(createViewer(trace, check), style)
+  return renderPrintedTable(createViewer(trace, check, { explanation: report.explanation }), style)
 }
 
 /** The run is expected to fall short, so this succeeds. */

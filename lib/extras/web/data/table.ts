@@ -4,10 +4,12 @@ import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
 import type { FrameCell, FrameLine } from '../../../analysis/table/frame.ts'
 import { abbreviateLine, abbreviateValue } from '../../../common/abbreviate.ts'
 import { downsample } from '../../../common/collections.ts'
+import { paintPlain } from '../../../render/format/paint.ts'
 import { unicodeSymbols } from '../../../render/format/symbols.ts'
 import { describeSubject, listLegend } from '../../../render/pictures/history/cells.ts'
-import { listRowTexts } from '../../../render/pictures/history/history-text.ts'
+import { joinPhrases, listRowTexts } from '../../../render/pictures/history/history-text.ts'
 import { buildViewerHistory } from '../../../render/pictures/history/viewer-history.ts'
+import { renderFailure, renderFailureHeadline } from '../../../render/pictures/table/failure-text.ts'
 import { getFrameOptions } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { PageHistory, PageTable } from '../player/run-data.ts'
@@ -20,6 +22,8 @@ const maxSamples = 400
 
 /** About as many characters as fit across the page. */
 const pageColumns = 110
+/** The browser wraps the text. */
+const unwrapped = { width: Number.MAX_SAFE_INTEGER, paint: paintPlain, symbols: unicodeSymbols }
 
 /** The rows that the terminal shows. */
 export function buildPageHistory(viewer: RunViewerState): PageHistory {
@@ -27,7 +31,11 @@ export function buildPageHistory(viewer: RunViewerState): PageHistory {
   const { nodes } = history
   const rows = zip(history.rows, listRowTexts(history, unicodeSymbols)).map(
     ([{ at, cutBefore, cells }, text]) => ({
-      ...text,
+      time: text.time,
+      isBlamed: text.isBlamed,
+      omission: text.omission,
+      cells: text.cells,
+      caption: joinPhrases([...text.captions, ...text.errors]),
       at,
       cutBefore,
       wrongNodes: nodes.filter((_, column) => cells[column]?.errors.length),
@@ -35,7 +43,8 @@ export function buildPageHistory(viewer: RunViewerState): PageHistory {
   )
   // The page draws a partition as a dashed line.
   const symbols = { ...unicodeSymbols, network: { ...unicodeSymbols.network, partition: unicodeSymbols.gap } }
-  return { nodes, subject: describeSubject(history), rows, legend: listLegend(history, symbols) }
+  const [failure] = renderFailureHeadline(viewer, unwrapped)
+  return { nodes, failure, subject: describeSubject(history), rows, legend: listLegend(history, symbols) }
 }
 
 /** Records a busy run's snapshots. They're exact at `anchors`, and at as many changes of a replica as the limits allow. */
@@ -52,7 +61,13 @@ export function buildPageTable(
   if (changeTimes.length > budget)
     omit(`The table was sampled at ${times.length} times, and can lag between them.`)
 
-  const table: PageTable = { frames: [], columns: [], rows: [], cells: [] }
+  const table: PageTable = {
+    failure: renderFailure(viewer, unwrapped),
+    frames: [],
+    columns: [],
+    rows: [],
+    cells: [],
+  }
   const addColumns = createPool(table.columns)
   const addRow = createPool(table.rows)
   const addCell = createPool(table.cells)

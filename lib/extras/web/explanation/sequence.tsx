@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { formatExactTime } from '../../../common/format.ts'
 import { describeDelivery } from '../../../render/wording/arrow.ts'
 import { tabulateComparison } from '../../../render/wording/state-comparison.ts'
+import { isWrongEvent } from '../../../report/blame.ts'
 import type { Arrow, ExplainedEvent, Picture } from '../../../report/explanation.ts'
 import type { StateComparison } from '../../../rules/checks/state-comparison.ts'
 import { Prose } from '../player/panel.tsx'
@@ -63,7 +64,7 @@ export function EventRow({
           {isDrawn && <MessageArrow arrow={arrow} text={text} lifelines={lifelines} />}
           {sentence && (
             <span className={`sentence ${kind}`} style={kind === 'fault' ? undefined : startAt(node)}>
-              {kind === 'missing' && '✗ '}
+              {isWrongEvent({ kind }) && '✗ '}
               <Prose text={sentence} />
             </span>
           )}

@@ -1,10 +1,11 @@
+import { unicodeSymbols } from '../../../render/format/symbols.ts'
 import { Panel, Scroller } from './panel.tsx'
 import type { PageHistory } from './run-data.ts'
 import { Legend } from './states.tsx'
 
 /** Every row, with the clock's own highlighted. */
 export function HistoryTable({ history, at }: { history: PageHistory; at: number }) {
-  const { nodes, subject, rows, legend } = history
+  const { nodes, failure, subject, rows, legend } = history
   const current = rows.findLastIndex((row) => row.at <= at)
   const renderNote = (text: string | undefined, className: string) =>
     text && (
@@ -15,7 +16,11 @@ export function HistoryTable({ history, at }: { history: PageHistory; at: number
       </tr>
     )
   return (
-    <Panel name="propagation history wide" title="Propagation table" caption={subject}>
+    <Panel
+      name="propagation history wide"
+      title="Propagation table"
+      caption={[failure, subject].filter(Boolean).join(' ')}
+    >
       <Scroller label="Propagation table" current={current}>
         <table>
           <thead>
@@ -31,7 +36,7 @@ export function HistoryTable({ history, at }: { history: PageHistory; at: number
             <tbody key={index}>
               {renderNote(row.omission, 'muted')}
               <tr aria-current={index === current || undefined}>
-                <th scope="row">{row.time}</th>
+                <th scope="row">{row.isBlamed ? `${unicodeSymbols.pointer} ${row.time}` : row.time}</th>
                 {nodes.map((node, column) => (
                   <td
                     key={node}
@@ -41,9 +46,8 @@ export function HistoryTable({ history, at }: { history: PageHistory; at: number
                     {row.cells[column]?.join(', ')}
                   </td>
                 ))}
-                <td>{[...row.captions, ...row.errors].join('; ')}</td>
+                <td>{row.caption}</td>
               </tr>
-              {renderNote(row.verdict, 'bad')}
             </tbody>
           ))}
         </table>

@@ -68,13 +68,22 @@ export type PageNetwork = {
 
 export type PageHistory = {
   nodes: string[]
+  /** The headline of a failed run. */
+  failure: string | undefined
   subject: string | undefined
-  rows: (RowText & { at: number; cutBefore: string[]; wrongNodes: string[] })[]
+  rows: (Pick<RowText, 'time' | 'isBlamed' | 'omission' | 'cells'> & {
+    at: number
+    caption: string
+    cutBefore: string[]
+    wrongNodes: string[]
+  })[]
   legend: string[]
 }
 
 /** Frames mostly repeat each other, so they refer to their parts by index. */
 export type PageTable = {
+  /** A failed run's headline, and then its blamed event and its marks. */
+  failure: string[]
   frames: TimeSeries<Omit<TableFrame, 'columns' | 'rows'> & { columns: number; rows: number[] }>
   columns: FrameColumn[][]
   rows: (Omit<FrameRow, 'cells'> & { cells: number[] })[]

@@ -11,6 +11,7 @@ export function PropagationTable({ table, at, node }: TableProps) {
   const frame = unpackFrame(table, at)
   if (frame === undefined) return null
   const { headline, marks, corner, columns, rows, isCompact, omittedRows, omittedColumns } = frame
+  const [failure, ...blame] = table.failure
   const hiddenColumns = omittedColumns[0] + omittedColumns[1]
   const getClass = ({ label, isSelected }: FrameLine) =>
     isSelected || label === node ? 'followed' : undefined
@@ -18,8 +19,13 @@ export function PropagationTable({ table, at, node }: TableProps) {
     <Panel
       name={columns.length > 4 ? 'propagation wide' : 'propagation'}
       title="Propagation table"
-      caption={marks.length > 0 ? `${unicodeSymbols.failed} ${headline}` : headline}
+      caption={failure ?? (marks.length > 0 ? `${unicodeSymbols.failed} ${headline}` : headline)}
     >
+      {blame.map((line) => (
+        <p key={line} className="caption">
+          {line}
+        </p>
+      ))}
       <Scroller label="Propagation table">
         <table className={isCompact ? 'compact' : undefined}>
           <thead>

@@ -172,7 +172,7 @@ function renderEventPane(
   return { rows: [...head, ...figure, ...rows], omitted }
 }
 
-function renderHeadline(
+export function renderHeadline(
   { title, headline, isStar }: Explanation,
   hasTitle: boolean,
   { width, paint, symbols }: RenderOptions,

@@ -1,4 +1,5 @@
 import { formatColumnTime } from '../../../common/format.ts'
+import { isWrongEvent } from '../../../report/blame.ts'
 import type { Arrow, ExplainedEvent, NodeChange, Picture } from '../../../report/explanation.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
@@ -75,7 +76,7 @@ export function renderEvent(
       rows.push(row)
       const end = start + measureWidth(part)
       row.put(start - 1, end < width ? ` ${part} ` : ` ${part}`, tone)
-      if (index === 0 && !isInOtherLane) row.put(glyphColumn, glyph, kind === 'missing' ? 'bad' : 'accent')
+      if (index === 0 && !isInOtherLane) row.put(glyphColumn, glyph, isWrongEvent(event) ? 'bad' : 'accent')
       free = hidesLifelines ? width : Math.max(end, glyphColumn) + 2
     }
   }
@@ -86,6 +87,7 @@ export function renderEvent(
   if (!isDrawn || arrow.remark) {
     const glyphs = {
       missing: symbols.failed,
+      error: symbols.failed,
       client: lifelines.size > 0 ? symbols.network.origin : '',
       fault: '',
       timer: '',
@@ -221,8 +223,8 @@ export function renderOutcome(
   return overflow ? [row.render(), overflow.render()] : [row.render()]
 }
 
-function getTextTone({ kind }: ExplainedEvent, isSelected: boolean): Tone | undefined {
-  if (kind === 'missing') return 'bad'
-  if (kind === 'fault') return 'warn'
+function getTextTone(event: ExplainedEvent, isSelected: boolean): Tone | undefined {
+  if (isWrongEvent(event)) return 'bad'
+  if (event.kind === 'fault') return 'warn'
   return isSelected ? 'strong' : undefined
 }

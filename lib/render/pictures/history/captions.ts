@@ -7,6 +7,7 @@ import type { Json } from '../../../simulator/protocol/message.ts'
 import { isWrite, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { PartitionLinks } from '../../../simulator/trace/event.ts'
 import { describeMessage, formatLatency, formatPercent } from '../../format/actions.ts'
+import { describeExplainedEvent } from '../../wording/explained-event.ts'
 import { describeFields, quoteName } from './fields.ts'
 import { describeRequest } from './requests.ts'
 import { conjugate, formatEntry, formatTableValue, listBriefly, listNodes } from './values.ts'
@@ -20,15 +21,17 @@ export const maxSmallTableNodes = 12
 export function listCaptions(row: HistoryRow, table: History): string[] {
   const groups = groupBy(row.events, (event) => JSON.stringify([event.kind, getGroupKey(event, table)]))
   const rank = ([{ kind }]: [HistoryEvent, ...HistoryEvent[]]) =>
-    ['change', 'duplicate', 'drop', 'send', 'traffic'].indexOf(kind)
+    ['arrival', 'change', 'restamp', 'duplicate', 'drop', 'send', 'other-sends', 'traffic'].indexOf(kind)
   return [...groups.values()]
     .sort((a, b) => rank(a) - rank(b))
-    .map((group) => sanitize(describeGroup(group, row, table)))
+    .flatMap((group) => describeGroup(group, row, table))
+    .map((caption) => sanitize(caption))
 }
 
 function getGroupKey(event: HistoryEvent, { cellKind, nodes }: History): unknown {
   if (event.kind === 'change')
     return [event.gained, event.dropped, event.isReturn, event.isRepeat, event.keepsOthers, event.via]
+  if (event.kind === 'arrival') return [event.from, event.type]
   // Acks converge on one node, and other messages fan out from one.
   if (event.kind === 'send')
     return [event.body.type, event.values, event.failure, isAck(event.body) ? event.to : event.from]
@@ -40,7 +43,11 @@ function getGroupKey(event: HistoryEvent, { cellKind, nodes }: History): unknown
   return event.kind === 'pause' || event.kind === 'resume' ? undefined : event
 }
 
-function describeGroup(group: [HistoryEvent, ...HistoryEvent[]], row: HistoryRow, table: History): string {
+function describeGroup(
+  group: [HistoryEvent, ...HistoryEvent[]],
+  row: HistoryRow,
+  table: History,
+): string | string[] {
   const [event] = group
   switch (event.kind) {
     case 'request':
@@ -60,6 +67,18 @@ function describeGroup(group: [HistoryEvent, ...HistoryEvent[]], row: HistoryRow
       return describeSend(event, group as EventGroup<'send'>, table) + describeSendOutcome(event)
     case 'drop':
       return describeDrop(event, group as EventGroup<'drop'>, table)
+    case 'other-sends':
+      return `${event.from} also sends ${quoteName(event.type)} to ${listNodes(event.to)}`
+    case 'arrival': {
+      const receivers = (group as EventGroup<'arrival'>).map(({ to }) => to)
+      return `${conjugate(receivers, 'receive')} ${quoteName(event.type)} from ${event.from}`
+    }
+    case 'restamp': {
+      const entries = listBriefly(event.entries.map((entry) => formatEntry(entry, table)))
+      return `${event.node} changes the version of ${entries}${event.from ? `, on hearing from ${event.from}` : ''}`
+    }
+    case 'explained':
+      return describeExplainedEvent(event.event)
     case 'duplicate':
       return pluralize(group.length, 'duplicate')
     case 'traffic':
@@ -162,7 +181,12 @@ function describeChange(
       ? `${act('list')} ${member} as ${gained}${onHearing}`
       : `${act('drop')} ${member}${onHearing}`
   if (change.gained.length === 0) return `${act('drop')} ${dropped}${onHearing}`
-  if (change.dropped.length > 0) return `${act('replace')} ${dropped} with ${gained}${from}`
+  if (change.dropped.length > 0) {
+    const keys = new Set([...change.gained, ...change.dropped].map(({ key }) => key))
+    return keys.size === 1 && !keys.has(undefined)
+      ? `${act('replace')} ${dropped} with ${gained}${from}`
+      : `${act('learn')} ${gained}${from}; ${act('drop')} ${dropped}`
+  }
   if (change.isReturn) return `${act('get')} ${gained} back${from}`
   const isSibling = table.cellKind === 'entries' && change.keepsOthers
   return isSibling ? `${act('keep')} ${gained} too` : `${act('learn')} ${gained}${from}`

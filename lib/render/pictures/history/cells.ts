@@ -3,7 +3,11 @@ import { differenceWith } from 'es-toolkit/array'
 import type { CellError, History, HistoryCell, HistoryRow } from '../../../analysis/history/history.ts'
 import { compareNaturally, groupBy } from '../../../common/collections.ts'
 import { formatKey, formatObserved, pluralize } from '../../../common/format.ts'
+import { sanitize } from '../../../common/sanitize.ts'
+import type { BlameMark } from '../../../report/blame.ts'
+import { isWrite } from '../../../simulator/protocol/message.ts'
 import { isVersionVector } from '../../../simulator/protocol/version-vector.ts'
+import { unreadableGlyph } from '../../format/cells.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { maxSmallTableNodes } from './captions.ts'
 import { conjugate, formatEntry, formatVersion, listBriefly, listNodes } from './values.ts'
@@ -12,14 +16,16 @@ import { conjugate, formatEntry, formatVersion, listBriefly, listNodes } from '.
 export function formatCell(cell: HistoryCell, table: History, symbols: Symbols): string[] {
   const [first, ...rest] = formatState(cell, table, symbols)
   if (cell.errors.length === 0) return [first ?? symbols.empty, ...rest]
-  const isAlone = first === undefined || table.nodes.length > maxSmallTableNodes
-  return isAlone ? [symbols.failed] : [`${first}${hasSymbols(table) ? '' : ' '}${symbols.failed}`, ...rest]
+  return first === undefined
+    ? [symbols.failed]
+    : [`${first}${hasSymbols(table) ? '' : ' '}${symbols.failed}`, ...rest]
 }
 
 /** No lines if the node has nothing. */
 export function formatState(cell: HistoryCell, table: History, { network }: Symbols): string[] {
   const { isDown, entries, isOrigin, copies } = cell
   if (isDown) return [network.down]
+  if (cell.isUnreadable) return [unreadableGlyph]
   if (table.cellKind === 'size') return [pluralize(entries.length, 'value')]
   if (entries.length === 0) return []
   if (hasSymbols(table)) {
@@ -50,16 +56,36 @@ export function describeNewErrors(
       previous?.cells[column]?.errors ?? [],
       isDeepStrictEqual,
     )
-    return [...groupBy(added, ({ kind }) => kind).values()].map((errors) => ({ node, errors }))
+    const judged = added.filter((error) => error.kind !== 'blamed')
+    return [...groupBy(judged, ({ kind }) => kind).values()].map((errors) => ({ node, errors }))
   })
   return [...groupBy(findings, ({ errors }) => JSON.stringify(errors)).values()].flatMap((group) => {
     const nodes = group.map(({ node }) => node)
-    return describeError(group[0].errors, nodes, table) ?? []
+    return describeError(group[0].errors, nodes, table)
   })
 }
 
+/** The states that the explanation finds wrong in a row. A wrong event needs no phrase, because its caption says it. */
+export function describeBlamedStates({ cells }: HistoryRow): string[] {
+  const errors = cells.flatMap((cell) => cell.errors)
+  return describeStateMarks(errors.flatMap((error) => (error.kind === 'blamed' ? error.mark : [])))
+}
+
+/** As in "n2 lacks 7". Nodes in the same state share a phrase. */
+export function describeStateMarks(marks: BlameMark[]): string[] {
+  const byText = groupBy(
+    marks.filter((mark) => mark.kind === 'state'),
+    ({ text }) => text,
+  )
+  return [...byText].map(([text, group]) =>
+    sanitize(`${group.length > 1 ? 'each of ' : ''}${listNodes(group.map(({ node }) => node))} ${text}`),
+  )
+}
+
+type ModelError = Exclude<CellError, { kind: 'blamed' }>
+
 /** Describes errors of one kind. */
-function describeError(errors: [CellError, ...CellError[]], nodes: string[], table: History) {
+function describeError(errors: [ModelError, ...ModelError[]], nodes: string[], table: History) {
   const [first] = errors
   const names = listNodes(nodes)
   const values = listBriefly(
@@ -70,22 +96,16 @@ function describeError(errors: [CellError, ...CellError[]], nodes: string[], tab
       return `${conjugate(nodes, 'lack')} ${values}`
     case 'lost':
       return `${names} should have ${values}`
-    case 'lost-twin':
-      return `${names} lost another write of ${values}`
     case 'extra':
       return `${names} shouldn't have ${values}`
     case 'late':
       return `${names} got ${values} late`
-    case 'duplicated':
-      return `${names} should list ${values} only once`
     case 'total':
       return `${names} should read ${first.expected}`
     case 'member':
       return `${names} should ${first.isAlive ? `list ${first.member} as alive` : `have dropped ${first.member}`}`
     case 'diverged':
       return 'the nodes picked different winners'
-    case 'named':
-      return undefined
   }
 }
 
@@ -114,7 +134,7 @@ export function listLegend(table: History, { network }: Symbols): string[] {
     ...(table.cellKind === 'entries' ? cells : []).flatMap(({ entries }) =>
       entries.map(({ version }) => version),
     ),
-    ...events.map((event) => (event.kind === 'request' ? (event.reply?.ts ?? event.reply?.vc) : undefined)),
+    ...events.map((event) => (event.kind === 'request' && isWrite(event.body) ? event.version : undefined)),
   ]
   const isStore = table.model === 'register-store'
   const hasMerges = events.some((event) => event.kind === 'request' && 'entries' in event.body)
@@ -128,13 +148,14 @@ export function listLegend(table: History, { network }: Symbols): string[] {
     holders.some(({ isOrigin }) => !isOrigin) && `${network.present} has it`,
     hasCounts && 'a number counts the copies received',
     cells.some(({ isDown }) => isDown) && `${network.down} down`,
+    cells.some(({ isUnreadable }) => isUnreadable) && `${unreadableGlyph} couldn't be read`,
     table.nodes.length > maxSmallTableNodes && hasDrops && 'losses count only if the receiver lacked it',
     table.stepMs !== undefined && `a row covers up to ${table.stepMs} ms`,
     table.omitsMessages === true && 'some messages not shown',
     table.hasMergedRows === true && 'a row is timed by its last event',
     table.model === 'membership' && versions.some(Boolean) && '# incarnation',
-    hasTimestamps && "@ the write's timestamp, in seconds",
-    versions.some(isVersionVector) && "{ } the write's version vector",
+    hasTimestamps && `@ ${table.hasClocks ? "the writer's clock" : 'timestamp'}, in seconds`,
+    versions.some(isVersionVector) && '{ } version vector',
     table.rows.some(({ cutBefore }) => cutBefore.length > 0) && `${network.partition} partition`,
   ].filter((entry) => entry !== false)
 }

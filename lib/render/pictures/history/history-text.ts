@@ -1,4 +1,4 @@
-import type { History, HistoryRow, Violation } from '../../../analysis/history/history.ts'
+import type { History, HistoryCell, HistoryRow, Violation } from '../../../analysis/history/history.ts'
 import { groupBy } from '../../../common/collections.ts'
 import { formatExactTime } from '../../../common/format.ts'
 import { paintPlain } from '../../format/paint.ts'
@@ -17,6 +17,7 @@ import {
 import { getCheckBadge } from '../../wording/check-wording.ts'
 import { listCaptions, maxSmallTableNodes } from './captions.ts'
 import {
+  describeBlamedStates,
   describeNewErrors,
   describeSubject,
   formatCell,
@@ -34,6 +35,8 @@ type HistoryView = { revealedRows?: number; selectedNode?: string | undefined }
 
 /** With less room beside the cells, a caption goes on a line of its own, above them. */
 const minCaptionWidth = 18
+/** An explanation's sentences are longer than the table's own captions. */
+const minSentenceWidth = 32
 
 /** Startup has no time of its own, and a paused cluster can skip whole days. */
 const isInMs = (at: number) => at >= 0 && at < 2 * 86_400_000
@@ -41,6 +44,7 @@ const isInMs = (at: number) => at >= 0 && at < 2 * 86_400_000
 /** A row's text, before any layout. `errors` are those that the previous row didn't have. */
 export type RowText = {
   time: string
+  isBlamed: boolean
   omission: string | undefined
   cells: string[][]
   captions: string[]
@@ -51,12 +55,13 @@ export type RowText = {
 export function listRowTexts(table: History, symbols: Symbols): RowText[] {
   return table.rows.map((row, index) => ({
     time: isInMs(row.at) ? String(Math.round(row.at)) : formatExactTime(row.at),
+    isBlamed: row.isBlamed === true,
     omission:
       row.omitted &&
       `(${pluralize(row.omitted.count, row.omitted.isRepeat ? 'repeated row' : 'row')} left out)`,
     cells: row.cells.map((cell) => formatCell(cell, table, symbols)),
     captions: listCaptions(row, table),
-    errors: describeNewErrors(row, table.rows[index - 1], table),
+    errors: [...describeNewErrors(row, table.rows[index - 1], table), ...describeBlamedStates(row)],
     verdict: row.violation && describeViolation(row.violation, symbols),
   }))
 }
@@ -72,7 +77,8 @@ function layOutColumns(table: History, { paint, symbols }: Omit<RenderOptions, '
   const texts = listRowTexts(table, symbols)
   const hasNames = nodes.length <= maxSmallTableNodes
   const gap = hasSymbols(table) ? ' ' : '  '
-  const timeWidth = Math.max('ms'.length, ...texts.map(({ time }) => time.length))
+  const pointerWidth = texts.some(({ isBlamed }) => isBlamed) ? 2 : 0
+  const timeWidth = pointerWidth + Math.max('ms'.length, ...texts.map(({ time }) => time.length))
   const widths = nodes.map((node, column) => {
     const lines = texts.flatMap(({ cells }) => cells[column] ?? [])
     return Math.max(hasNames ? node.length : 1, ...lines.map(measureWidth))
@@ -89,7 +95,7 @@ function layOutColumns(table: History, { paint, symbols }: Omit<RenderOptions, '
     return paint('quiet', time.padStart(timeWidth)) + columns.join('')
   }
 
-  return { texts, hasNames, timeWidth, joinCells, tableWidth: measureWidth(joinCells('', [], [])) }
+  return { texts, hasNames, timeWidth, widths, joinCells, tableWidth: measureWidth(joinCells('', [], [])) }
 }
 
 /** The columns that the times and the cells take, without the captions. */
@@ -100,15 +106,19 @@ export function measureCells(table: History): number {
 export function renderHistory(table: History, style: RenderOptions, view: HistoryView = {}): HistoryText {
   const { width, paint, symbols } = style
   const { nodes, rows } = table
-  const { texts, hasNames, timeWidth, joinCells, tableWidth } = layOutColumns(table, style)
+  const { texts, hasNames, timeWidth, widths, joinCells, tableWidth } = layOutColumns(table, style)
   if (symbols === screenReaderSymbols || tableWidth > width) return renderAsSentences(table, texts, style)
   const captionWidth = width - tableWidth - 2
-  const isBeside = captionWidth >= minCaptionWidth
   const indent = ' '.repeat(timeWidth + 2)
 
   function renderRow(text: RowText, index: number): string[] {
-    const { time, omission, verdict } = text
+    const { omission, verdict } = text
+    const time = text.isBlamed
+      ? paint('title', symbols.pointer + text.time.padStart(timeWidth - 1))
+      : text.time
     const row = rows[index] as HistoryRow
+    const isExplained = row.events.some(({ kind }) => kind === 'explained')
+    const isBeside = captionWidth >= (isExplained ? minSentenceWidth : minCaptionWidth)
     const cells = text.cells.map((lines, column) =>
       lines.map((line, number) => {
         // The node's own entries may well be right.
@@ -138,17 +148,26 @@ export function renderHistory(table: History, style: RenderOptions, view: Histor
     ]
   }
 
-  // One-character columns have room for the names of only the first and last nodes.
-  const lastNode = nodes.at(-1) ?? ''
   const names = nodes.map((node) => (node === view.selectedNode ? paint('selected', node) : node))
-  const heading = hasNames
-    ? joinCells('ms', names, []).trimEnd()
-    : `${'ms'.padStart(timeWidth)}  ${nodes[0]}`.padEnd(tableWidth - lastNode.length) + lastNode
+  const headings = hasNames
+    ? [joinCells('ms', names, []).trimEnd()]
+    : staggerNames('ms'.padStart(timeWidth), names, widths)
   return {
-    header: [...renderSubject(table, width), paint('strong', heading)],
+    header: [...renderSubject(table, width), ...headings.map((line) => paint('strong', line))],
     rows: texts.map(renderRow),
     legend: renderLegend(listLegend({ ...table, rows: rows.slice(0, view.revealedRows) }, symbols), style),
   }
+}
+
+/** Narrow columns have no room for their names side by side, so the names take turns on two lines, as in a snapshot. */
+function staggerNames(corner: string, names: string[], widths: number[]): string[] {
+  const lines = [corner, '']
+  let start = corner.length + 2
+  for (const [column, name] of names.entries()) {
+    lines[column % 2] = padEnd(lines[column % 2] ?? '', start) + name
+    start += (widths[column] ?? 1) + 1
+  }
+  return lines.reverse()
 }
 
 /** All of a history's lines, for printing. */
@@ -157,10 +176,17 @@ export function renderWholeHistory(table: History, style: RenderOptions): string
   return [...header, ...rows.flat(), ...legend]
 }
 
+/** A whole sentence needs no semicolon after it. */
+export function joinPhrases(phrases: string[]): string {
+  return phrases
+    .map((phrase, index) => (index === phrases.length - 1 || phrase.endsWith('.') ? phrase : `${phrase};`))
+    .join(' ')
+}
+
 /** The phrases share a line if they fit, and otherwise each starts its own. */
 function renderCaption({ captions, errors }: RowText, { width, paint }: RenderOptions): string[] {
   const phrases = [...captions, ...errors.map((error) => paint('bad', error))]
-  const joined = phrases.join('; ')
+  const joined = joinPhrases(phrases)
   return measureWidth(joined) <= width ? [joined] : phrases.flatMap((phrase) => wrap(phrase, width))
 }
 
@@ -169,23 +195,30 @@ function renderAsSentences(table: History, texts: RowText[], style: RenderOption
   const { symbols, width } = style
   const spelledOut: History = hasSymbols(table) ? { ...table, cellKind: 'entries' } : table
   const empty = table.subject ? 'absent' : 'nothing'
+  function describeState(cell: HistoryCell): string {
+    if (cell.isDown) return 'down'
+    return cell.isUnreadable
+      ? "couldn't be read"
+      : formatState(cell, spelledOut, symbols).join(' and ') || empty
+  }
   const rows = texts.map(({ time, omission, captions, errors, verdict }, index) => {
-    const cells = (table.rows[index]?.cells ?? []).map((cell) =>
-      cell.isDown ? 'down' : formatState(cell, spelledOut, symbols).join(' and ') || empty,
+    const cells = (table.rows[index]?.cells ?? []).map(
+      (cell) =>
+        describeState(cell) + (cell.errors.some(({ kind }) => kind === 'blamed') ? ' (at fault)' : ''),
     )
     const states = [...groupBy(table.nodes, (node) => cells[table.nodes.indexOf(node)])].map(
       ([text, nodes]) => `${listNodes(nodes)}: ${text}.`,
     )
     const clauses = [
       isInMs(table.rows[index]?.at ?? 0) ? `At ${time} ms` : `At ${time}`,
-      [...captions, ...errors].join('; '),
+      joinPhrases([...captions, ...errors]),
     ]
-    const sentences = `${clauses.filter(Boolean).join(', ')}. ${states.join(' ')}`
+    const sentences = `${clauses.filter(Boolean).join(', ').replace(/\.?$/, '.')} ${states.join(' ')}`
     return [omission, sentences, verdict].flatMap((line) => (line ? wrap(line, width) : []))
   })
   const withoutGlyphs = table.rows.map((row) => ({
     ...row,
-    cells: row.cells.filter(({ isDown }) => !isDown),
+    cells: row.cells.filter(({ isDown, isUnreadable }) => !isDown && !isUnreadable),
     cutBefore: [],
   }))
   const legend = listLegend({ ...spelledOut, rows: withoutGlyphs }, symbols)

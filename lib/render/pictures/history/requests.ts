@@ -27,7 +27,7 @@ export function describeRequest(request: RequestEvent, nodes: string[]): string 
   return describeAction(request, nodes) + describeOutcome(request)
 }
 
-function describeAction({ client, body, quoted, key, reply }: RequestEvent, nodes: string[]): string {
+function describeAction({ client, body, quoted, key, version }: RequestEvent, nodes: string[]): string {
   const where = `at ${listNodes(nodes)}`
   const areTold = conjugate(nodes, 'are told', 'is told')
   if (nodes.length > 1 && isWrite(body)) return `${pluralize(nodes.length, body.type)} ${where}`
@@ -38,15 +38,15 @@ function describeAction({ client, body, quoted, key, reply }: RequestEvent, node
   const verb = body.key === undefined ? body.type : body.type.replace(/^[a-z]+_/, '')
   // A version vector counts each client's writes, so there it matters which client this is.
   const action = body.type.startsWith('vv_') ? `${client} ${verb}s` : verb
-  return [action, describeArguments(body, key, reply), where].filter(Boolean).join(' ')
+  return [action, describeArguments(body, key, version), where].filter(Boolean).join(' ')
 }
 
-function describeArguments(body: Body, key: Json | undefined, reply: Body | undefined): string {
+function describeArguments(body: Body, key: Json | undefined, version: Json | undefined): string {
   if (isRecord(body.entries))
     return listBriefly(Object.entries(body.entries).map(describeMergedEntry)) || 'nothing'
   if (Array.isArray(body.elements)) return listBriefly(body.elements.map(formatTableValue)) || 'nothing'
   const written = getWritten(body)
-  if (written !== undefined) return formatKeyed(key, written) + formatVersion(reply?.ts ?? reply?.vc)
+  if (written !== undefined) return formatKeyed(key, written) + formatVersion(version)
   if (body.key !== undefined) return key === undefined ? '' : formatTableKey(key)
   return hasFields(body) ? `with ${describeFields(body)}` : ''
 }

@@ -3,7 +3,6 @@ import { isObserved } from '../../../analysis/history/moments.ts'
 import { buildRunHistory } from '../../../analysis/history/run-history.ts'
 import type { HistorySubject } from '../../../analysis/history/subject.ts'
 import { compareReplicas } from '../../../analysis/replicas/compare.ts'
-import { getFailureHeading } from '../../../report/failure-heading.ts'
 import { isWrite } from '../../../simulator/protocol/message.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrap } from '../../format/text.ts'
@@ -25,9 +24,7 @@ export function buildViewerHistory(viewer: RunViewerState, width: number): Histo
   const { plan } = network.trace
   const { nodes, replicas, operations } = plan
   const until = network.isLive ? at : (focus?.at ?? network.propagation.end)
-  // A challenge's symptom isn't a rule, and its screen already states it.
-  const failure = focus && { ...focus, rule: network.isLive ? undefined : getFailureHeading(focus.check) }
-  const build = (subject?: HistorySubject) => buildRunHistory(network, { until, failure, subject })
+  const build = (subject?: HistorySubject) => buildRunHistory(network, { until, failure: focus, subject })
   const fits = (history: History) => measureCells(history) + captionWidth <= width
 
   if (replicas?.kind === 'membership') return build({ kind: 'member', member: chart?.subject ?? viewer.node })

@@ -31,8 +31,10 @@ export function renderFrame(frame: TableFrame, canvas: Canvas): string[] {
   const hiddenColumns = describeHiddenColumns(frame, columns, canvas)
   const addHiddenColumns = (line: string) =>
     hiddenColumns ? justify(line, paint('accent', ` ${hiddenColumns}`), width, symbols.ellipsis) : line
+  const title = frame.headline && paint('strong', headline)
+  const firstLine = hasLegend ? title : addHiddenColumns(title)
   const lines = [
-    hasLegend ? paint('strong', headline) : addHiddenColumns(paint('strong', headline)),
+    ...(firstLine ? [firstLine] : []),
     ...renderHeadings(frame, columns, labelWidth, frame.isCompact && hasLegend, canvas),
     ...frame.rows.flatMap((row) => [
       ...(row.divider

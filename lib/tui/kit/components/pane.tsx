@@ -33,3 +33,6 @@ export function Pane({ title, isFocused = false, fitsContent = false, children, 
     </Box>
   )
 }
+
+/** A pane's border and padding, in columns. */
+export const paneMargin = 4

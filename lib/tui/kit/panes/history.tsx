@@ -1,9 +1,9 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { countPrefix } from '../../../common/collections.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
-import { sanitize, wrapIndented } from '../../../render/format/text.ts'
 import { renderHistory } from '../../../render/pictures/history/history-text.ts'
 import { buildViewerHistory, renderNotice } from '../../../render/pictures/history/viewer-history.ts'
+import { cropLines, renderFailureHeadline } from '../../../render/pictures/table/failure-text.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { Lines } from '../components/text.tsx'
@@ -17,7 +17,7 @@ const maxSpokenRows = 6
 /** Fills its parent with the run's history up to the viewer's clock. The rows scroll under their header. */
 export function HistoryTable({ viewer }: { viewer: RunViewerState }) {
   const theme = useTheme()
-  const [ref, { width }] = useBoxSize()
+  const [ref, { width, height }] = useBoxSize()
   const { columns } = useWindowSize()
   const { isLive } = viewer.network
   if (useIsScreenReaderEnabled()) {
@@ -30,14 +30,16 @@ export function HistoryTable({ viewer }: { viewer: RunViewerState }) {
     header = [],
     rows = [],
     ending = [],
-  } = width > 0 ? renderUpToClock(viewer, { ...theme, width }) : {}
+    blamedLine,
+  } = width > 0 ? renderUpToClock(viewer, { ...theme, width }, Math.floor(height / 2)) : {}
   const lines = [...rows.flat(), ...ending]
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
       <Lines lines={header} />
       <ScrollText
         render={() => lines}
-        focusRow={lines.length - 1}
+        focusRow={blamedLine ?? lines.length - 1}
+        focusHeight={blamedLine === undefined ? 1 : lines.length - blamedLine}
         scrollKeys={isLive ? { up: 'PgUp', down: 'PgDn' } : undefined}
         hasMarkerInBorder
       />
@@ -45,22 +47,20 @@ export function HistoryTable({ viewer }: { viewer: RunViewerState }) {
   )
 }
 
-function renderUpToClock(viewer: RunViewerState, style: RenderOptions) {
+function renderUpToClock(viewer: RunViewerState, style: RenderOptions, maxHeadlineRows = Infinity) {
   const { network, timeline, focus, node, at } = viewer
   const history = buildViewerHistory(viewer, style.width)
   const hasEnded = at >= (timeline.at(-1)?.at ?? 0)
   const revealedRows = countPrefix(history.rows, (row) => hasEnded || row.at <= at)
   const selectedNode = network.isLive ? node : undefined
   const { header, rows, legend } = renderHistory(history, style, { revealedRows, selectedNode })
-  const last = history.rows[revealedRows - 1]
-  // The cells can't show a rule about messages or replies.
-  const errors = last?.cells.flatMap((cell) => cell.errors) ?? []
-  const needsMessage =
-    last?.violation?.rule && (errors.length === 0 || errors.some(({ kind }) => kind === 'named'))
-  const message = focus && needsMessage ? wrapIndented('  ', sanitize(focus.check.message), style.width) : []
+  const revealed = rows.slice(0, revealedRows)
+  const blamed = history.rows.findIndex(({ isBlamed }) => isBlamed)
   return {
-    header,
-    rows: rows.slice(0, revealedRows),
-    ending: [...message, ...renderNotice(viewer, style), ...legend],
+    header: [...cropLines(renderFailureHeadline(viewer, style), maxHeadlineRows, style), ...header],
+    rows: revealed,
+    ending: [...renderNotice(viewer, style), ...legend],
+    // The rows after the blamed one mustn't push it out of view when the table opens.
+    blamedLine: blamed !== -1 && at === focus?.at ? revealed.slice(0, blamed).flat().length : undefined,
   }
 }

@@ -1,7 +1,13 @@
 import { describeAbsence } from '../../../analysis/propagation/absence.ts'
 import { hasReplicaState, type NetworkView } from '../../../analysis/propagation/network-view.ts'
-import { healthAt, isOrigin, presenceAt } from '../../../analysis/propagation/propagation.ts'
+import {
+  getFirstAppearance,
+  healthAt,
+  isOrigin,
+  presenceAt,
+} from '../../../analysis/propagation/propagation.ts'
 import { countHops, findLongestWait, findPath } from '../../../analysis/propagation/route.ts'
+import { isUnreadable } from '../../../analysis/propagation/unreadable.ts'
 import { compareReplicas } from '../../../analysis/replicas/compare.ts'
 import type { ComparedItem, Replica } from '../../../analysis/replicas/model.ts'
 import { abbreviateLine } from '../../../common/abbreviate.ts'
@@ -30,7 +36,11 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
   const held = replicas.filter(({ replica }) => replica.state !== 'absent')
   const behind = replicas.filter(({ item, replica }) => !replica.isExpected && item.expected !== '')
   const lacksSelected =
-    selected && !presenceAt(selected, node, at) && behind.some(({ item }) => rank(item) === 0)
+    selected &&
+    !presenceAt(selected, node, at) &&
+    (focus
+      ? comparison?.model.isWriteOnce && position !== -1 && getFirstAppearance(selected) <= at
+      : behind.some(({ item }) => rank(item) === 0))
   const fields: [name: string, text: string][] = [
     [
       'lacks',
@@ -40,7 +50,7 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
     // Only reads are observed, so the node may hold more, such as tombstones. A crashed node can't be read.
     [
       'reads',
-      position === -1
+      position === -1 || isUnreadable(network, node, at)
         ? ''
         : joinTruncated(held, ({ item, replica }) => describeReplica(item, replica, node, at)) || 'no values',
     ],

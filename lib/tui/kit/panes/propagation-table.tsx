@@ -1,5 +1,6 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
+import { renderFailure } from '../../../render/pictures/table/failure-text.ts'
 import { describeFrame } from '../../../render/pictures/table/frame-text.ts'
 import { renderRunTable } from '../../../render/pictures/table/run-table.ts'
 import { buildViewerFrame, getFrameOptions, type TableMode } from '../../../render/viewer/table-view.ts'
@@ -7,6 +8,7 @@ import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 
 /** Fills its parent with a headline, the table at the viewer's clock, and a legend. */
 export function PropagationTable({
@@ -18,6 +20,7 @@ export function PropagationTable({
 }) {
   const theme = useTheme()
   const [ref, size] = useBoxSize()
+  const { columns } = useWindowSize()
   if (useIsScreenReaderEnabled()) {
     // A whole overview takes too long to read out, so it has only the selected item.
     const frame =
@@ -28,7 +31,9 @@ export function PropagationTable({
             maxRows: 1,
           })
         : buildViewerFrame(viewer, mode, Infinity)
-    return <Text>{describeFrame(frame)}</Text>
+    return (
+      <Text>{[...renderFailure(viewer, { ...theme, width: columns }), describeFrame(frame)].join('\n')}</Text>
+    )
   }
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">

@@ -5,13 +5,15 @@ import { formatExactTime } from '../../../common/format.ts'
 import type { RunChart } from '../../../render/chart/chart-model.ts'
 import { renderRunChart } from '../../../render/chart/task-chart.ts'
 import type { Canvas } from '../../../render/format/render-options.ts'
+import { cropLines, renderFailure } from '../../../render/pictures/table/failure-text.ts'
 import type { TableMode } from '../../../render/viewer/table-view.ts'
 import { hasHistory } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
-import { Pane } from '../components/pane.tsx'
+import { Pane, paneMargin } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
-import { Paragraph } from '../components/text.tsx'
+import { Lines, Paragraph } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 import { HistoryTable } from './history.tsx'
 import { PropagationTable } from './propagation-table.tsx'
 
@@ -33,8 +35,12 @@ function ReplicaTable({ viewer, mode }: { viewer: RunViewerState; mode: TableMod
   return <PropagationTable viewer={viewer} mode={mode} />
 }
 
-function ChartPane({ viewer: { network, node, at }, chart }: { viewer: RunViewerState; chart: RunChart }) {
-  const { symbols } = useTheme()
+function ChartPane({ viewer, chart }: { viewer: RunViewerState; chart: RunChart }) {
+  const { network, node, at } = viewer
+  const theme = useTheme()
+  const { symbols } = theme
+  const { columns, rows } = useWindowSize()
+  const style = { ...theme, width: columns - paneMargin }
   const clauses = [`at ${formatExactTime(at)}`, chart.summary(at, node), describeCuts(network, at)]
   const draw = (canvas: Canvas) => {
     const lines = renderRunChart(chart, at, node, canvas)
@@ -42,6 +48,7 @@ function ChartPane({ viewer: { network, node, at }, chart }: { viewer: RunViewer
   }
   return (
     <Pane title={chart.plot(node).title} isFocused>
+      <Lines lines={cropLines(renderFailure(viewer, style), Math.floor(rows / 4), style)} />
       <Paragraph>{clauses.filter(Boolean).join(symbols.separator)}</Paragraph>
       <Box flexGrow={1} flexBasis={0} aria-hidden>
         <Plot draw={draw} />

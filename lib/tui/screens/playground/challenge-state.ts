@@ -1,5 +1,5 @@
 import { explainFailure } from '../../../analysis/explain/explain.ts'
-import { locateFailure } from '../../../analysis/propagation/failure.ts'
+import { toExplainedFailure } from '../../../analysis/propagation/failure.ts'
 import { judgeChallenge } from '../../../playground/challenges/judge.ts'
 import {
   addRecovery,
@@ -235,7 +235,8 @@ export function discardVerdict(play: PlayState): PlayState {
 export function getShownViewer(play: PlayState): RunViewerState | undefined {
   const { viewer } = play
   const verdict = getVerdict(play)
-  if (viewer === undefined || verdict?.kind !== 'won') return viewer
-  const focus = locateFailure(verdict.symptom, viewer.network)
+  const why = play.challenge?.result?.why
+  if (viewer === undefined || verdict?.kind !== 'won' || why === undefined) return viewer
+  const focus = toExplainedFailure(why.check, why.explanation, viewer.network)
   return selectValue({ ...viewer, focus }, focus.value ?? viewer.flow.value)
 }

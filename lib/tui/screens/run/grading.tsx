@@ -39,6 +39,7 @@ export function GradingView({ run }: { run: RunState }) {
     failure?.required && failure.traffic
       ? wrapIndented(` ${paint('bad', symbols.failed)} `, sanitize(failure.message), columns)
       : []
+  const hasTable = preview !== undefined && rows - checklist.length - 4 >= minTableRows
   const position = completed.findIndex((other) => isSameRun(other, preview?.source.plan))
   const isRerun = preview !== undefined && preview.source === run.rerun?.network.trace
   const name = isRerun || position === -1 ? 'The last failing run' : `Run ${position + 1}`
@@ -48,14 +49,15 @@ export function GradingView({ run }: { run: RunState }) {
         <Text wrap="truncate">{describeRerun(run, theme)}</Text>
       </Box>
       <Lines lines={checklist} />
-      {preview && rows - checklist.length - measurement.length - 4 >= minTableRows && (
+      {hasTable && (
         <Pane
           title={`${name} at ${formatShortTime(preview.viewer.at)}${symbols.separator}${describeConditions(preview.source.plan)}`}
         >
           <PropagationTable viewer={preview.viewer} />
         </Pane>
       )}
-      <Lines lines={measurement} />
+      {/* A failed run's table has its own headline. */}
+      {!(hasTable && preview.viewer.focus) && <Lines lines={measurement} />}
     </>
   )
 }

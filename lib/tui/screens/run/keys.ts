@@ -5,6 +5,7 @@ import { hasHistory } from '../../../render/viewer/table-view.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { Report } from '../../../report/report.ts'
+import { paneMargin } from '../../kit/components/pane.tsx'
 import {
   bind,
   bindAction,
@@ -82,9 +83,6 @@ export function getRunKeymap(run: RunState, state: AppState, own?: OwnKeys): Key
 export function findProblemStep({ run, answer, nextStep }: RunScreenState): KeyBinding | undefined {
   return answer && run.viewer?.isPlaying ? bindSkipToAnswer(sendToRun({ kind: 'seek', to: 'end' })) : nextStep
 }
-
-/** A pane's border and padding, in columns. */
-const paneMargin = 4
 
 const nextNode = bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node')
 const closeOverlay = bind(

@@ -1,8 +1,9 @@
 import { explainFailure } from '../../../analysis/explain/explain.ts'
+import { type RunViewerState, updateExplanation } from '../../../render/viewer/viewer-state.ts'
 import { findLeadingCheck } from '../../../report/report.ts'
 import { crashCheckId } from '../../../rules/checks/crash-steps.ts'
 import { toRun } from '../../kit/panes/to-run.ts'
-import { applyWhyAction, type WhyAction } from '../../kit/store/why-state.ts'
+import { applyWhyAction, type WhyAction, type WhyState } from '../../kit/store/why-state.ts'
 import { getDiagnosis } from './failures.ts'
 import { getReport, isProblemRun, type RunState } from './state.ts'
 
@@ -17,13 +18,19 @@ export function syncWhy(run: RunState): RunState {
   if (viewer === undefined || check === undefined || (isReportedCrash && !report.explanation))
     return why ? { ...run, why: undefined } : run
   const diagnosis = getDiagnosis(run)
-  if (why?.check === check && why.diagnosis === diagnosis) return run
+  if (why?.check === check && why.diagnosis === diagnosis) return showWhy(run, viewer, why)
   const reported =
     report && (isReportedCrash || findLeadingCheck(report) === check) ? report.explanation : undefined
   const explanation = reported ?? explainFailure(check, toRun(viewer), { diagnosis })
   // The problem's program may be our solution, whose code would spoil a task.
   const isComplete = reported !== undefined || isProblemRun(run)
-  return { ...run, why: { check, diagnosis, explanation, selected: explanation.opensOn, isComplete } }
+  return showWhy(run, viewer, { check, diagnosis, explanation, selected: explanation.opensOn, isComplete })
+}
+
+/** Every tab draws the same explanation. */
+function showWhy(run: RunState, viewer: RunViewerState, why: WhyState): RunState {
+  const updated = updateExplanation(viewer, why.explanation)
+  return why === run.why && updated === viewer ? run : { ...run, why, viewer: updated }
 }
 
 export function reduceWhy(run: RunState, action: WhyAction): RunState {
