@@ -1,5 +1,4 @@
-// Generated from each grader's `contract` and `replySchemas`. Don't edit it; run
-// `npx vitest run test/exercises/task-messages.test.ts -u`.
+// Generated from each grader's `contract` and `replySchemas`. Don't edit it; run `npm run update`.
 // biome-ignore-all format: generated
 // biome-ignore-all lint/suspicious/noExplicitAny: the learner chooses how to type arbitrary JSON
 

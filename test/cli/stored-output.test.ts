@@ -1,10 +1,11 @@
 // Compares what commands print with the files in stored-output/. A file proves something only if it has been read
-// against a second source, so after `vitest --update`, check the changed lines against a formula or the run's trace.
+// against a second source, so after `npm run update`, check the changed lines against a formula or the run's trace.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { growingFlood } from '../grading/heavy/growing-flood.ts'
+import { updateAdvice } from '../support/stored.ts'
 import { runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, programPath, track } from './workbench.ts'
 
@@ -13,7 +14,7 @@ async function expectStored(name: string, command: string, cwd = createTempDir()
   // On GitHub, JUnit's paths would be relative to the checkout.
   const { code, stdout, stderr } = await runWorkbench(command, { cwd, env: { GITHUB_WORKSPACE: '' } })
   const transcript = `$ npx workbench ${command}\n${stderr}${normalize(stdout)}[exit code ${code}]\n`
-  await expect(transcript).toMatchFileSnapshot(`stored-output/${name}.txt`)
+  await expect(transcript, updateAdvice).toMatchFileSnapshot(`stored-output/${name}.txt`)
 }
 
 /** Hides how long a grading took, and the path separator of Windows. */

@@ -23,8 +23,7 @@ const replyTypes = { ...requestTypes, object: '{ [key: string]: unknown }' }
 /** Returns the source of exercises/task-messages.ts. */
 export function renderTaskMessages(tasks: { number: string; title: string; grader: Grader }[]): string {
   return [
-    "// Generated from each grader's `contract` and `replySchemas`. Don't edit it; run",
-    '// `npx vitest run test/exercises/task-messages.test.ts -u`.',
+    "// Generated from each grader's `contract` and `replySchemas`. Don't edit it; run `npm run update`.",
     '// biome-ignore-all format: generated',
     '// biome-ignore-all lint/suspicious/noExplicitAny: the learner chooses how to type arbitrary JSON',
     '',

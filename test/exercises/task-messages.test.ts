@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import type { Grader } from '../../lib/rules/grader/grader.ts'
+import { updateAdvice } from '../support/stored.ts'
 import { renderTaskMessages } from './render-task-messages.ts'
 
 const tasks = await Promise.all(
@@ -16,6 +17,8 @@ it('has a reply schema for exactly the requests in each contract', () => {
     expect(Object.keys(grader.replySchemas).sort(), number).toEqual(Object.keys(grader.contract).sort())
 })
 
-it('keeps task-messages.ts in sync with the graders (run this file with -u to regenerate it)', async () => {
-  await expect(renderTaskMessages(tasks)).toMatchFileSnapshot('../../exercises/task-messages.ts')
+it('keeps task-messages.ts in sync with the graders', async () => {
+  await expect(renderTaskMessages(tasks), updateAdvice).toMatchFileSnapshot(
+    '../../exercises/task-messages.ts',
+  )
 })

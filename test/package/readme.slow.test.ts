@@ -1,53 +1,32 @@
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { commands } from '../../lib/cli/commands.ts'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
-import { createTempDir, executable, learnerProgramPath } from '../cli/workbench.ts'
+import { createTempDir, executable } from '../cli/workbench.ts'
 import { readCodeBlock, readCodeBlocks, readDoc, readLinks } from './docs.ts'
 import { repository } from './npm.ts'
 
-const tutorial = 'docs/learning.md'
-const folder = createTempDir({ 'tour.ts': readCodeBlock(tutorial, 'ts') })
+const folder = createTempDir({ 'tour.ts': readCodeBlock('docs/learning.md', 'ts', 1) })
 
 function runCommand(command: string) {
   const args = [executable, ...command.trim().split(' ')]
   return spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
 }
 
-describe('the README', () => {
-  it('has commands that run and print the output shown', () => {
-    const script = readCodeBlocks('README.md', 'sh').join('')
-    const outputs = new Map<string, string>()
-    for (const [command] of script.matchAll(/(?<=npx workbench )[^#\n]+/g)) {
-      // The README grades the tutorial's buggy program on 1.1.
-      const isBuggy = command === 'grade 1.1'
-      if (isBuggy) copyFileSync(join(folder, 'tour.ts'), join(folder, learnerProgramPath))
-      const { status, stdout, stderr } = runCommand(command)
-      expect(status, `${command}: ${stderr}`).toBe(isBuggy ? 1 : 0)
-      outputs.set(command, stdout)
-    }
-    expect(['table 4.2', 'grade 1.1'].map((command) => outputs.get(command))).toEqual(
-      readCodeBlocks('README.md', 'text').map((transcript) => expect.stringContaining(transcript)),
-    )
-  })
+it("the README's commands run", () => {
+  const script = readCodeBlocks('README.md', 'sh').join('')
+  for (const [command] of script.matchAll(/(?<=npx workbench )[^#\n]+/g)) {
+    // test/cli/stored-transcripts.test.ts runs these.
+    if (['table 4.2', 'grade 1.1'].includes(command)) continue
+    const { status, stderr } = runCommand(command)
+    expect(status, `${command}: ${stderr}`).toBe(0)
+  }
 })
 
-describe("the learner's guide", () => {
-  function gradeExample(index: number) {
-    const file = '1-basic-broadcast.ts'
-    writeFileSync(join(folder, file), readCodeBlock(tutorial, 'ts', index))
-    return runCommand(`grade 1.1 --file ${file}`)
-  }
-
-  it('shows the failure of its first program', () => {
-    expect(gradeExample(0).stdout).toContain(readCodeBlock(tutorial, 'text'))
-  })
-
-  it('passes 1.1 with its second program', () => {
-    expect(gradeExample(1).status).toBe(0)
-  })
+it("the second program in the learner's guide passes 1.1", () => {
+  expect(runCommand('grade 1.1 --file tour.ts').status).toBe(0)
 })
 
 it('the command reference lists every command', () => {

@@ -12,6 +12,7 @@ import { randomGraph } from '../../../lib/rules/scenarios/random-graph.ts'
 import { fullMeshTopology, starTopology, treeTopology } from '../../../lib/rules/scenarios/topologies.ts'
 import { createRng } from '../../../lib/simulator/random.ts'
 import type { Plan, Topology } from '../../../lib/simulator/trace/plan.ts'
+import { updateAdvice } from '../../support/stored.ts'
 import { broadcast, floodTrace, grid, line, ring } from '../flood.ts'
 import { plainStyle } from '../style.ts'
 
@@ -33,7 +34,7 @@ it('draws a tree with its faults', () => {
   expect(formatNetworkHeadline(picture, canvas)).toBe(
     '3 of 6 running nodes have 42 · partitioned · at 200 ms · n4 selected',
   )
-  expect(`\n${renderNetworkPicture(picture, canvas)?.join('\n')}`).toMatchInlineSnapshot(`
+  expect(`\n${renderNetworkPicture(picture, canvas)?.join('\n')}`, updateAdvice).toMatchInlineSnapshot(`
     "
     ◆ n1 ┯━━━━━● n2 ┯━━━━━● n4
          │          │
@@ -52,7 +53,7 @@ it('draws a tree with its faults', () => {
 
 it('draws a grid, and closes a ring with an odd number of nodes', () => {
   const draw = (topology: Topology) => renderNetworkPicture(build(topology, 115), { ...canvas, height: 6 })
-  expect(['', draw(grid(3)), draw(ring(5))].flat().join('\n')).toMatchInlineSnapshot(`
+  expect(['', draw(grid(3)), draw(ring(5))].flat().join('\n'), updateAdvice).toMatchInlineSnapshot(`
     "
     ◆ n1 ━━━● n2 ───· n3
     ┃       │       │

@@ -5,6 +5,7 @@ import {
   renderVerboseReport,
 } from '../../../lib/render/print/brief-report.ts'
 import type { Report } from '../../../lib/report/report.ts'
+import { updateAdvice } from '../../support/stored.ts'
 import { findOverflowingLines } from '../overflow.ts'
 import { brokenReport, createCheck, explainedReport, passedReport, violatedReport } from '../reports.ts'
 import { plainStyle } from '../style.ts'
@@ -15,7 +16,7 @@ const render = (report: Report, width = 80) =>
 it('explains the first failure and only names the others', () => {
   const second = createCheck('second', 'Second check', { status: 'failed', message: 'Hidden.' })
   const lines = render({ ...explainedReport, checks: [...violatedReport.checks, second] })
-  expect(lines.join('\n')).toMatchInlineSnapshot(`
+  expect(lines.join('\n'), updateAdvice).toMatchInlineSnapshot(`
     "✗ 1.1 Not yet: 2 of 4 required checks failed. (412 ms)
     gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts
 

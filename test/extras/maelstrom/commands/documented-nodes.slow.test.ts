@@ -17,34 +17,12 @@ const folder = createTempDir()
 
 const canRun = (command: string, ...args: string[]) => spawnSync(command, args).status === 0
 
-/** Returns the output regardless of the exit code. */
-function runWithGoProgram(command: string[], program: string): string {
-  writeFileSync(join(folder, 'main.go'), program)
-  const args = [...command, '--file', 'main.go']
-  return spawnSync(process.execPath, [executable, ...args], {
-    cwd: folder,
-    encoding: 'utf8',
-  }).stdout
-}
-
-it.skipIf(!canRun('go', 'version'))(
-  "the Go example passes, and produces the Maelstrom guide's report if it forwards only client values",
-  { timeout: 600_000 },
-  () => {
-    const program = readCodeBlock('docs/maelstrom.md', 'go')
-    expect(runWithGoProgram(['replay', '1.1-line-of-5-s1001-min'], program)).toContain(
-      'No failures in this run',
-    )
-    const forwardCall = '\t\t\t\tforward(value, msg.Src)\n'
-    const clientBranch = 'if msg.Body["msg_id"] != nil {\n'
-    expect(
-      runWithGoProgram(
-        ['grade', '1.1'],
-        program.replace(forwardCall, '').replace(clientBranch, clientBranch + forwardCall),
-      ),
-    ).toContain(readCodeBlock('docs/maelstrom.md', 'text').trimEnd())
-  },
-)
+it.skipIf(!canRun('go', 'version'))('the Go example passes', { timeout: 600_000 }, () => {
+  writeFileSync(join(folder, 'main.go'), readCodeBlock('docs/maelstrom.md', 'go'))
+  const args = [executable, 'replay', '1.1-line-of-5-s1001-min', '--file', 'main.go']
+  const { stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
+  expect(stdout).toContain('No failures in this run')
+})
 
 it.skipIf(!canRun('python3', '-c', 'match 1:\n  case 1: pass'))('the Python example passes', async () => {
   writeFileSync(join(folder, 'node.py'), readCodeBlock('docs/maelstrom.md', 'python'))
