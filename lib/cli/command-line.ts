@@ -45,7 +45,9 @@ export async function runCommandLine(argv: string[], version: string, context: C
   }
   try {
     if (!requested) await rejectWordBeforeCommand(program, argv)
-    await program.parseAsync(requested?.options.file ? insertFileFlag(argv) : argv, { from: 'user' })
+    await program.parseAsync(requested?.options.file ? await insertFileFlag(argv, context.cwd) : argv, {
+      from: 'user',
+    })
     return exitCode
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error
@@ -65,13 +67,15 @@ async function rejectWordBeforeCommand(program: Command, argv: string[]): Promis
 }
 
 /** `grade 4.1 mine.js` is short for `grade 4.1 --file mine.js`. In `grade a.ts b.ts`, each file names its own task. */
-function insertFileFlag(argv: string[]): string[] {
+async function insertFileFlag(argv: string[], cwd: string): Promise<string[]> {
   const taskIndex = argv.findIndex((word) => word !== '--no-color') + 1
   const [task = '', file = ''] = argv.slice(taskIndex)
   const isSourceFile = (word: string) => /^[^-].*\.([cm]?[jt]s|go)$/i.test(word)
   const hasFlag = argv.some((word) => word.startsWith('--file'))
-  if (hasFlag || task.startsWith('-') || isSourceFile(task) || !isSourceFile(file)) return argv
-  return argv.toSpliced(taskIndex + 1, 0, '--file')
+  if (hasFlag || task.startsWith('-') || isSourceFile(task) || file === '') return argv
+  const { isProgramFolder } = await import('./options/task-argument.ts')
+  const isProgram = isSourceFile(file) || isProgramFolder(task, file, cwd)
+  return isProgram ? argv.toSpliced(taskIndex + 1, 0, '--file') : argv
 }
 
 function createProgram(version: string, context: CliContext): Command {

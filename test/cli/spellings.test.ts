@@ -38,6 +38,10 @@ it.each([
 
 it.each([
   ['grade 3', ['3.1', '3.2', '3.3', '3.4'], 1],
+  ['grade 1.1 .', ['1.1'], 1],
+  ['grade 1.1 gossip-workspace/1-naive-broadcast', ['1.1'], 1],
+  ['grade ./gossip-workspace/0-warm-up/', ['0.1'], 1],
+  ['grade 1.1 gossip-workspace/0-warm-up', ['1.1', '0.1'], 1],
   ['test 1.2 --verbose', ['1.2'], 1],
   ['test', ['1.1'], 1],
   ['grade 0.1 --reference', ['0.1'], 0],
@@ -48,6 +52,12 @@ it.each([
   expect(code).toBe(exitCode)
   expect(JSON.parse(stdout).reports).toMatchObject(tasks.map((task) => ({ task })))
   expect(await runWorkbench(`solution ${tasks[0]}`, { cwd })).toMatchObject({ errorCode: 'not-passed' })
+})
+
+it("points at a test file's own import, and says how to run it", async () => {
+  const cwd = await createDirWithWorkspace()
+  const { stdout } = await runWorkbench('grade 1.1 gossip-workspace/tests/example.test.ts --json', { cwd })
+  expect(stdout).toMatch(/example\.test\.ts:1:.*npx vitest run/)
 })
 
 it('shows every hint with --all', async () => {

@@ -26,6 +26,7 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['grade empty.ts', 'unknown-task', 'name its task first'],
   ['grade 0.1 ./mynode', 'unknown-task', '--bin'],
   ['grade 0.1 node.py', 'unknown-task', '--bin'],
+  ['grade 0.1 crate', 'is-a-folder', 'cargo build'],
   ['grade 4.1 missing.js', 'no-file', 'missing.js'],
   ['table 4.1 missing.js', 'no-file', 'missing.js'],
   ['grade 4.1 empty.ts --reference', /cannot be used with option '--file/],

@@ -24,9 +24,12 @@ export function findTaskByName(track: Track, name: string): Task | undefined {
   return allTasks(track).find((task) => getNames(task).includes(name.trim().toLowerCase()))
 }
 
-/** Returns the tasks of the part whose number is `name`, or none if there's no such part. */
-export function findPart(track: Track, name: string): Task[] {
-  return allTasks(track).filter(({ subtrack }) => String(subtrack.number) === name)
+/** Returns the tasks of the part whose number or folder is `name`, or none if there's no such part. */
+export function findPart(track: Track, name: string, cwd: string): Task[] {
+  const folderName = basename(resolve(cwd, name))
+  return allTasks(track).filter(
+    ({ subtrack, folder }) => String(subtrack.number) === name || basename(dirname(folder)) === folderName,
+  )
 }
 
 function getNames(task: Task): string[] {

@@ -11,9 +11,9 @@ export function resolveTask(name: string, { cwd }: { cwd: string }): Task {
   return requireTask(loadTrack(), name, cwd)
 }
 
-/** Like `requireTask`, but also accepts a part's number, which means all of its tasks. */
+/** Like `requireTask`, but also accepts a part's number or folder, which means all of its tasks. */
 export function requireTasks(track: Track, name: string, cwd: string): Task[] {
-  const part = findPart(track, name)
+  const part = findPart(track, name, cwd)
   return part.length > 0 ? part : [requireTask(track, name, cwd)]
 }
 
@@ -21,7 +21,7 @@ export function requireTasks(track: Track, name: string, cwd: string): Task[] {
 export function requireTask(track: Track, name: string, cwd: string): Task {
   const lookup = findTask(track, name, { cwd })
   if (lookup.kind !== 'unknown') return lookup.task
-  if (findPart(track, name).length > 0)
+  if (findPart(track, name, cwd).length > 0)
     throw new UserError(
       'unknown-task',
       `${name} is a part, not a task. \`npx workbench list\` shows its tasks.`,

@@ -4,7 +4,7 @@ import type { Task } from '../track/task.ts'
 import { findWorkspace, locateWorkspace } from './find.ts'
 import type { UserSession } from './learner.ts'
 import { noWorkspaceMessage } from './learner.ts'
-import { resolveLinks } from './paths.ts'
+import { isFolder, listAncestors, resolveLinks } from './paths.ts'
 import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
 import { assertWorkspaceExists, taskFilePath, type Workspace } from './workspace.ts'
 
@@ -23,12 +23,19 @@ export function resolveSubmission(
       throw new UserError('no-workspace', `${noWorkspaceMessage} Or specify a program with --file.`)
     return getWorkspaceSubmission(task, workspace)
   }
-  const file = resolveGoMainFile(resolve(cwd, fileArg))
+  const file = resolveTaskFile(task, resolveGoMainFile(resolve(cwd, fileArg)))
   checkProgramFile(file)
   const workspace = findWorkspace(dirname(file))
   const isWorkspaceFile =
     workspace !== undefined && resolveLinks(file) === resolveLinks(taskFilePath(workspace, task))
   return { task, file, ...(isWorkspaceFile && { workspace }) }
+}
+
+/** If `path` is a folder that contains the task's workspace file, returns that file. Otherwise returns `path`. */
+function resolveTaskFile(task: Task, path: string): string {
+  const workspace = isFolder(path) ? locateWorkspace(path) : undefined
+  const file = workspace && taskFilePath(workspace, task)
+  return file && listAncestors(file).includes(path) ? file : path
 }
 
 export function getWorkspaceSubmission(task: Task, workspace: Workspace): TaskSubmission {

@@ -87,6 +87,7 @@ async function bundleWith(
       plugins: [
         typesOnly,
         rejectUrlImports,
+        rejectTestImports,
         ...(options.plugins ?? []),
         ...(confinement ? [confinement.plugin] : []),
       ],
@@ -142,6 +143,20 @@ const rejectUrlImports: Plugin = {
   setup(build) {
     build.onResolve({ filter: /^(https?:)?\/\// }, ({ path: url }) => ({
       errors: [{ text: 'URL import', detail: url }],
+    }))
+  },
+}
+
+/** Stops a test file at its own import. The build would otherwise fail somewhere inside the test library. */
+const rejectTestImports: Plugin = {
+  name: 'reject-test-imports',
+  setup(build) {
+    build.onResolve({ filter: /^(gossip-workbench\/testing|vitest)$/ }, ({ path: name }) => ({
+      errors: [
+        {
+          text: `"${name}" is for tests, and a node's program can't import it. To run a test, use \`npx vitest run\``,
+        },
+      ],
     }))
   },
 }

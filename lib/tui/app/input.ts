@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { KeyName } from '../kit/keys/key-table.ts'
-import { findBinding, type Intent, type KeyBinding } from '../kit/keys/keymap.ts'
+import { findBinding, type Intent, type KeyBinding, resolveAlias } from '../kit/keys/keymap.ts'
 import { getScreen } from '../kit/store/state.ts'
 import type { AppStore } from '../kit/store/store.ts'
 import { playSlot } from '../screens/playground/reduce.ts'
@@ -97,14 +97,15 @@ export function createInput(
     tryOrNotify(() => handleIntent(typeof intent === 'function' ? intent(key) : intent))
   }
 
-  function press(key: KeyName): unknown {
+  function press(pressed: KeyName): unknown {
     savedScroll.clear()
     events.emit('input')
-    if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
-    if (key === 'ctrl-z') return onSuspend?.()
+    if (pressed === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
+    if (pressed === 'ctrl-z') return onSuspend?.()
     const run = getRun(getState())
     if (isShrinking(run)) grading.stopShrinking()
     const keymap = getKeymap(getState())
+    const key = resolveAlias(keymap, pressed)
     const binding = findBinding(keymap, key)
     // Keys act on the result, so the preview has to uncover it.
     if (run?.viewer && showsRun(getState()) && showsGrading(run))

@@ -34,9 +34,16 @@ it('filters the action list, and explains an unavailable action', async () => {
   const { press } = await renderApp()
   expect(await press('enter', ':')).toMatch(/g +Grade your program/s)
   const filtered = await press(...'last res')
-  expect(filtered).toContain('Show the last result (unavailable)')
+  expect(filtered).toMatch(/Show the last result.*No result yet/s)
   expect(filtered).not.toContain('Grade your program')
   expect(await press('enter')).toContain('No result yet.')
+})
+
+it.each(['?', ':'])('lists a key after %s only if it works', async (key) => {
+  const withEditor = await renderApp()
+  expect(await withEditor.press(key, 'end')).toContain('Edit your program')
+  const withoutEditor = await renderApp({ editorError: 'Set $EDITOR.' })
+  expect(await withoutEditor.press(key, 'end')).not.toContain('Edit your program')
 })
 
 it('wraps a long notice, and keeps the help key in a narrow footer', async () => {

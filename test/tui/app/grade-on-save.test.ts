@@ -196,6 +196,17 @@ describe("a save of a task that isn't open", () => {
     expect(look()).toMatchObject({ report: violatedReport, notice: expect.stringContaining('1.3') })
   })
 
+  it("isn't announced again when its interrupted grading resumes", () => {
+    const { press, save, look, gradings } = start()
+    press('enter')
+    save('1.4')
+    expect(look().notice).toContain('1.4')
+    save('1.1')
+    for (const event of gradeEvents(violatedReport)) gradings[1]?.emit(event)
+    expect(gradings.map(({ task }) => task)).toEqual(['1.4', '1.1', '1.4'])
+    expect(look().notice).toBe('')
+  })
+
   it('stays in grading while its task opens and closes', async () => {
     const { press, save, finish, look, listActive } = start()
     save('1.2')

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { Report } from '../../../lib/report/report.ts'
 import { getKeymap, showScreen } from '../../../lib/tui/app/screens.ts'
-import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
+import { keyTable, moveAliases } from '../../../lib/tui/kit/keys/key-table.ts'
 import { findBinding, getKeys, type Intent } from '../../../lib/tui/kit/keys/keymap.ts'
 import { type AppState, getScreen } from '../../../lib/tui/kit/store/state.ts'
 import { listActions } from '../../../lib/tui/screens/actions/keys.ts'
@@ -117,7 +117,8 @@ it('reaches every screen, and the tabs of a run', () => {
 })
 
 it('lists each key under one meaning', () => {
-  expect(findRepeated(Object.values(keyTable).flatMap(({ keys }) => keys))).toEqual([])
+  const bound = Object.values(keyTable).flatMap(({ keys }) => keys)
+  expect(findRepeated([...bound, ...moveAliases.keys()])).toEqual([])
 })
 
 it('binds at most 20 keys of its own on a screen, and none twice', () => {

@@ -46,6 +46,24 @@ describe('opening a task', () => {
   })
 })
 
+describe('j and k', () => {
+  function inspectAfter(...keys: string[]) {
+    const { session, press } = startSession()
+    press(...keys)
+    return inspect(session)
+  }
+
+  it('move in a list and in a form', () => {
+    expect(inspectAfter(...'jjk').track?.selected).toBe('1.2')
+    expect(inspectAfter(...'fjjk').fanout?.field).toBe(inspectAfter('f', 'down').fanout?.field)
+  })
+
+  it('are letters in a text field', () => {
+    expect(inspectAfter(...'/jk').track?.query).toBe('jk')
+    expect(inspectAfter(...'f10k').fanout?.draft).toBe('10k')
+  })
+})
+
 describe('searching', () => {
   it('treats bound keys as text', () => {
     const { session, press } = startSession()

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { bind } from '../../../lib/tui/kit/keys/keymap.ts'
+import { bind, unless } from '../../../lib/tui/kit/keys/keymap.ts'
 import { listActions } from '../../../lib/tui/screens/actions/keys.ts'
 
 const intent = { kind: 'back' } as const
@@ -20,4 +20,13 @@ it.each([
   ['xyzzy', []],
 ])('finds the actions for "%s"', (query, labels) => {
   expect(listActions({ bindings }, query).map(({ label }) => label)).toEqual(labels)
+})
+
+it.each([
+  ['show', ['hint']],
+  ['show the last', ['result']],
+  ['result', ['result']],
+])('lists an unavailable action only as the best match for "%s"', (query, labels) => {
+  const result = unless('No result yet.', bind('answer', intent, 'Show the last result', 'result'))
+  expect(listActions({ bindings: [result, ...bindings] }, query).map(({ label }) => label)).toEqual(labels)
 })

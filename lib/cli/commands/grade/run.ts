@@ -52,7 +52,8 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
   setFlagsFromString([...jitFlags, '--heap-growing-percent=50'].join(' '))
   const reporter = createReporter(invocation)
   const namesPart =
-    submissions.length > 1 && invocation.args.some((name) => findPart(loadTrack(), name).length > 0)
+    submissions.length > 1 &&
+    invocation.args.some((name) => findPart(loadTrack(), name, context.cwd).length > 0)
   const isOverview = options.all === true || namesPart
   const isSummary = isOverview && !options.verbose && !options.logs
   const printer: Printer =

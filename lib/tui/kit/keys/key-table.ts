@@ -16,16 +16,16 @@ export const keyTable = {
   play: { keys: ['space'], help: 'Play or pause' },
   erase: { keys: ['backspace'], help: 'Delete a character' },
   edit: { keys: ['e'], help: 'Edit your program' },
-  grade: { keys: ['g'], help: 'Grade or check' },
+  grade: { keys: ['g'], help: 'Grade your program' },
   hint: { keys: ['h'], help: 'Show a hint' },
   nextTask: { keys: ['n'], help: 'Open the next task' },
-  nextValue: { keys: ['v'], help: 'Next value or column' },
+  nextValue: { keys: ['v'], help: 'Select the next value' },
   nextFailure: { keys: [']'], help: 'Show the next failure' },
   zoom: { keys: ['z'], help: 'Show the code full screen' },
   study: { keys: ['s'], help: 'Open the study material' },
   mistakes: { keys: ['m'], help: 'Study common mistakes' },
   tick: { keys: ['1', '2', '3', '4'], help: 'Tick a key point' },
-  answer: { keys: ['o'], help: 'Open our answer or solution' },
+  answer: { keys: ['o'], help: 'Open our solution' },
   playground: { keys: ['p'], help: 'Open the playground' },
   fanout: { keys: ['f'], help: 'Calculate a fanout' },
   lostWrite: { keys: ['l'], help: 'Watch a lost write' },
@@ -34,14 +34,20 @@ export const keyTable = {
   partition: { keys: ['b'], help: 'Partition or heal' },
   crash: { keys: ['x'], help: 'Crash or restart a node' },
   drop: { keys: ['d'], help: 'Drop a message' },
-  skew: { keys: ['k'], help: 'Change a clock' },
-  challenge: { keys: ['a'], help: 'Find or start a challenge' },
-  watch: { keys: ['w'], help: 'Watch a table or an attack' },
+  skew: { keys: ['@'], help: 'Change a clock' },
+  challenge: { keys: ['a'], help: 'Try a challenge' },
+  watch: { keys: ['w'], help: 'Watch the propagation table' },
   rewind: { keys: ['r'], help: 'Rewind 1 s' },
   search: { keys: ['/'], help: 'Search' },
   actions: { keys: [':'], help: 'Search all actions' },
   help: { keys: ['?'], help: 'Show this help' },
   quit: { keys: ['q'], help: 'Quit' },
 } satisfies Record<string, { keys: KeyName[]; help: string }>
+
+/** As in Vim, these letters stand for the keys of `move`, except in a text field. */
+export const moveAliases = new Map<KeyName, KeyName>([
+  ['k', 'up'],
+  ['j', 'down'],
+])
 
 export type KeyMeaning = keyof typeof keyTable

@@ -6,7 +6,7 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { AppAction } from '../store/reduce.ts'
 import type { ShippedExample, StudyTexts } from '../store/services.ts'
 import type { AppStore, ScrollCommand } from '../store/store.ts'
-import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
+import { type KeyMeaning, type KeyName, keyTable, moveAliases } from './key-table.ts'
 
 export type Intent = AppAction | ServiceCall | SessionCommand | ScreenRequest
 
@@ -55,7 +55,7 @@ export type KeyBinding = {
   isPinned?: boolean
   /** The row in the action list, without a final period. */
   description?: string
-  /** The row in the help, if the key table's is too general for this screen. */
+  /** The row in the help, if the key table's doesn't describe this screen. */
   help?: string | undefined
   /** Use a function if the intent depends on which key was pressed. */
   intent: Intent | ((key: KeyName) => Intent)
@@ -105,11 +105,23 @@ export function unless(reason: string | false | undefined, binding: KeyBinding):
   return { ...binding, intent: { kind: 'notice', text: reason }, isUnavailable: true }
 }
 
+export function getUnavailableReason({ isUnavailable, intent }: KeyBinding): string | undefined {
+  return isUnavailable && 'text' in intent ? intent.text : undefined
+}
+
 export const hide = (binding: KeyBinding): KeyBinding => ({ ...binding, place: 'hidden' })
+
+export const withHelp = (help: string, binding: KeyBinding): KeyBinding => ({ ...binding, help })
 
 export const withoutKey = (binding: KeyBinding): KeyBinding => hide({ ...binding, meaning: undefined })
 
 export const getKeys = ({ meaning }: KeyBinding): KeyName[] => (meaning ? keyTable[meaning].keys : [])
+
+/** Turns j and k into arrows. A text field, which is any keymap that can erase, needs them as letters. */
+export function resolveAlias({ bindings }: Keymap, key: KeyName): KeyName {
+  const isTextField = bindings.some(({ meaning }) => meaning === 'erase')
+  return isTextField ? key : (moveAliases.get(key) ?? key)
+}
 
 export function findBinding({ bindings }: Keymap, key: KeyName): KeyBinding | undefined {
   return bindings.find((binding) => getKeys(binding).includes(key))

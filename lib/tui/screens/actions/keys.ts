@@ -6,7 +6,7 @@ import { scoreText } from './vocabulary.ts'
 /**
  * Each word of the query must start a word of the action. An action whose name is the query comes first, even if it's
  * unavailable, so that a name never runs another action. Then come the available ones, led by those without a key.
- * If nothing matches, it allows for typos, synonyms and extra words.
+ * If nothing matches, it allows for typos, synonyms and extra words. An unavailable action is listed only as the best match.
  */
 export function listActions({ bindings }: Keymap, query: string): KeyBinding[] {
   const words = query.toLowerCase().trim().split(/\s+/)
@@ -20,7 +20,8 @@ export function listActions({ bindings }: Keymap, query: string): KeyBinding[] {
     words.every((word) => ` ${label} ${description}`.toLowerCase().includes(` ${word}`))
   const actions = bindings.filter(({ description, meaning }) => description && meaning !== 'actions')
   const found = actions.filter(matches)
-  return (found.length > 0 ? found : guessActions(actions, query)).sort((a, b) => rank(a) - rank(b))
+  const ranked = (found.length > 0 ? found : guessActions(actions, query)).sort((a, b) => rank(a) - rank(b))
+  return ranked.filter(({ isUnavailable }, index) => !isUnavailable || index === 0)
 }
 
 function guessActions(actions: KeyBinding[], query: string): KeyBinding[] {

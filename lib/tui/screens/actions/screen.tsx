@@ -5,7 +5,7 @@ import { Screen } from '../../kit/components/screen.tsx'
 import { ChoiceList, SearchField } from '../../kit/components/select-list.tsx'
 import { defineScreen, type OverlayProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import { formatKeys, getKeys } from '../../kit/keys/keymap.ts'
+import { formatKeys, getKeys, getUnavailableReason } from '../../kit/keys/keymap.ts'
 import { getActionListKeymap, listActions } from './keys.ts'
 import { type ActionsState, actionsSlot } from './state.ts'
 
@@ -19,12 +19,12 @@ export const actionsScreen = defineScreen(actionsSlot, {
 
 function ActionListScreen({ screen: { query, index }, getCoveredKeymap }: OverlayProps<ActionsState>) {
   const { paint, symbols } = useTheme()
-  const items = listActions(getCoveredKeymap(), query).map((binding) => {
+  const actions = listActions(getCoveredKeymap(), query)
+  const reason = actions[index] && getUnavailableReason(actions[index])
+  const items = actions.map((binding) => {
     const key = padEnd(formatKeys(getKeys(binding), symbols), 6)
     const description = sanitize(binding.description ?? '')
-    return !binding.isUnavailable
-      ? paint('title', key) + description
-      : paint('quiet', `${key}${description} (unavailable)`)
+    return !binding.isUnavailable ? paint('title', key) + description : paint('quiet', key + description)
   })
   return (
     <Screen title="Actions">
@@ -35,6 +35,7 @@ function ActionListScreen({ screen: { query, index }, getCoveredKeymap }: Overla
         ) : (
           <ChoiceList items={items} selected={index} />
         )}
+        {reason ? <Text>{paint('warn', sanitize(reason))}</Text> : null}
       </Pane>
     </Screen>
   )

@@ -7,6 +7,7 @@ import {
   type KeyBinding,
   type Keymap,
   unavailable,
+  withHelp,
 } from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindTextField, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
@@ -23,7 +24,10 @@ const common: KeyBinding[] = [
 
 const calculator: KeyBinding[] = [
   bindPair('move', (by) => send({ kind: 'fanout-field', by }), 'select'),
-  bindPair('step', (by) => send({ kind: 'fanout-adjust', by }), 'change'),
+  withHelp(
+    'Change the input',
+    bindPair('step', (by) => send({ kind: 'fanout-adjust', by }), 'change'),
+  ),
   scrollPages,
 ]
 
@@ -32,7 +36,10 @@ const setDraft = (draft: string) => send({ kind: 'fanout-draft', draft })
 export function getFanoutKeymap(fanout: FanoutState): Keymap {
   if (fanout.tab === 'Formulas') return { bindings: [...common, ...scrolling] }
   const { field, draft } = fanout
-  const watch = bind('play', requestRun(fanout), 'Watch a run with these settings', 'watch')
+  const watch = withHelp(
+    'Watch a run',
+    bind('play', requestRun(fanout), 'Watch a run with these settings', 'watch'),
+  )
   const bindings = [...calculator, watch, ...common]
   if (field === 'model' || field === 'preset')
     return {

@@ -3,7 +3,7 @@ import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { defineScreen, type OverlayProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import { keyTable } from '../../kit/keys/key-table.ts'
+import { keyTable, moveAliases } from '../../kit/keys/key-table.ts'
 import { bind, formatKeys, hide } from '../../kit/keys/keymap.ts'
 import { openActions, scrolling } from '../../kit/keys/shared-bindings.ts'
 import { createSlot } from '../../kit/store/slot.ts'
@@ -29,12 +29,18 @@ export const helpScreen = defineScreen(helpSlot, {
 
 function HelpScreen({ state, getCoveredKeymap }: OverlayProps<object>) {
   const theme = useTheme()
-  const { bindings } = getCoveredKeymap()
+  // Enter still scrolls a page that has no next step.
+  const bindings = getCoveredKeymap().bindings.filter(
+    ({ isUnavailable, scrollsFirst }) => !isUnavailable || scrollsFirst,
+  )
   const keys = Object.entries(keyTable)
     .filter(([name]) => bindings.some(({ meaning }) => meaning === name))
     .map(([name, { keys, help }]) => ({
       isGlobal: globalMeanings.includes(name),
-      label: theme.paint('title', formatKeys(keys, theme.symbols)),
+      label: theme.paint(
+        'title',
+        formatKeys(name === 'move' ? [...keys, ...moveAliases.keys()] : keys, theme.symbols),
+      ),
       text: bindings.find(({ meaning }) => meaning === name)?.help ?? help,
     }))
   const hasRun = showsRun(uncover(state)) || stepperSlot.isOnTop(uncover(state)) || playSlot.find(state)

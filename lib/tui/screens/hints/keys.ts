@@ -1,4 +1,4 @@
-import { bind, bindPair, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { bind, bindPair, type Keymap, unavailable, unless, withHelp } from '../../kit/keys/keymap.ts'
 import { appKeys, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { bindEdit, bindGrade, requestHint } from '../task/bindings.ts'
@@ -15,7 +15,10 @@ export function getHintKeymap({ level }: HintsState, state: AppState): Keymap {
     bindings: [
       unless(
         isRevealed && 'This hint is already revealed.',
-        bind('answer', { kind: 'hint', level, reveals: true }, 'Reveal this hint', 'show it'),
+        withHelp(
+          'Reveal this hint',
+          bind('answer', { kind: 'hint', level, reveals: true }, 'Reveal this hint', 'show it'),
+        ),
       ),
       unless(
         !isRevealed && 'Press o to reveal this hint.',

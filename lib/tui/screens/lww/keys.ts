@@ -1,5 +1,7 @@
 import { formatDuration } from '../../../common/format.ts'
+import { isAtEnd } from '../../../render/viewer/playback.ts'
 import { bind, bindAction, type Keymap } from '../../kit/keys/keymap.ts'
+import { bindNextStep } from '../../kit/keys/next-step.ts'
 import { appKeys, back, bindPlayback, scrollPages, scrollRows } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { type LwwState, lwwSlot, openLww } from './state.ts'
@@ -16,11 +18,16 @@ export const openLostWrite = bind(
   'lost write',
 )
 
-export function getLwwKeymap({ playback, config }: LwwState, state: AppState): Keymap {
+export function getLwwKeymap({ playback, config, error }: LwwState, state: AppState): Keymap {
   const { play, step, seeking } = bindPlayback(playback, send, state)
   const skews = skewsMs.filter((skewMs) => skewMs !== config.skewMs)
+  const next =
+    error || isAtEnd(playback)
+      ? bindNextStep('back', 'Close the demo', 'done')
+      : bindNextStep(send({ kind: 'step', by: 1 }), 'Show the next step', 'next')
   return {
     bindings: [
+      next,
       step,
       play,
       back,

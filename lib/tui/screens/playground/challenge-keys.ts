@@ -10,6 +10,7 @@ import {
   type KeyBinding,
   unavailable,
   unless,
+  withHelp,
   withoutKey,
 } from '../../kit/keys/keymap.ts'
 import { bindChallengeList, bindRepair } from '../../kit/keys/shared-bindings.ts'
@@ -73,7 +74,10 @@ export function listChallengeBindings(state: AppState, play: PlayState): KeyBind
   const next = challenges.length > 1 && cycle(challenges, challenge?.spec, 1)
   const check = unless(
     listActions(play.plan).length === 0 && 'Nothing has happened yet. Send a request first.',
-    bind('grade', send({ kind: 'play-judge' }), 'Let the cluster recover, and check the goal', 'check'),
+    withHelp(
+      'Check the goal',
+      bind('grade', send({ kind: 'play-judge' }), 'Let the cluster recover, and check the goal', 'check'),
+    ),
   )
   const openNext = bind(
     'challenge',

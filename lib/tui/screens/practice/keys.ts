@@ -7,7 +7,15 @@ import {
   type SittingAction,
 } from '../../../course/study/sitting.ts'
 import { nameNextStage } from '../../../render/study/interview-text.ts'
-import { bind, bindPair, hide, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
+import {
+  bind,
+  bindPair,
+  hide,
+  type Intent,
+  type KeyBinding,
+  type Keymap,
+  withHelp,
+} from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { protectPlayground } from '../playground/keys.ts'
@@ -39,9 +47,16 @@ function listStageBindings(practice: PracticeState, state: AppState): KeyBinding
     nameNextStage(sitting),
   )
   const toggle = send(sitting, { kind: 'toggle-answer' })
-  const bindAnswer = (label: string) => bind('answer', toggle, 'Show or hide the model answer', label)
+  const bindAnswer = (label: string) =>
+    withHelp('Show or hide the answer', bind('answer', toggle, 'Show or hide the model answer', label))
   const finish = bind('back', send(sitting, { kind: 'finish' }), 'End this sitting', 'end')
-  const moves = [bindPair('step', (by) => send(sitting, { kind: 'skip', by }), 'skip'), ...scrolling]
+  const moves = [
+    withHelp(
+      'Previous or next question',
+      bindPair('step', (by) => send(sitting, { kind: 'skip', by }), 'skip'),
+    ),
+    ...scrolling,
+  ]
   switch (sitting.stage.kind) {
     case 'question':
       return [next, bindAnswer('just read'), finish, ...moves]

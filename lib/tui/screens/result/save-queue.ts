@@ -7,11 +7,19 @@ import { taskSlot } from '../task/state.ts'
 import { getSelectedEntry, trackSlot } from '../track/state.ts'
 import type { TuiGrading } from './effects.ts'
 
-export function queueSave(task: Task, { dispatch, getState }: AppStore): void {
+export function queueSave(task: Task, store: AppStore): void {
+  const { dispatch, getState } = store
   const track = trackSlot.find(getState())
   const isBrowsing = trackSlot.isOnTop(getState()) && track?.query === '' && !track.searching
   if (isBrowsing && track.saves.length === 0) dispatch(trackSlot.set({ selected: task.number }))
   dispatch(trackSlot.send({ kind: 'track-save-queued', task }))
+  announce(task, "It's queued for grading.", store)
+}
+
+function announce(task: Task, news: string, { getState, notify }: AppStore): void {
+  const track = trackSlot.find(getState())
+  const isPreviewed = track && trackSlot.isOnTop(getState()) && getSelectedEntry(track)?.task === task
+  notify(isPreviewed ? '' : `You saved ${task.number}. ${news}`)
 }
 
 export function createQueueGrader(store: AppStore, grading: TuiGrading) {
@@ -24,20 +32,13 @@ export function createQueueGrader(store: AppStore, grading: TuiGrading) {
     return trackSlot.find(getState())?.saves.find(({ task }) => task.number !== open?.task.number)
   }
 
-  function announce(task: Task, news: string): void {
-    const track = trackSlot.find(getState())
-    const isPreviewed = track && trackSlot.isOnTop(getState()) && getSelectedEntry(track)?.task === task
-    store.notify(isPreviewed ? '' : `You saved ${task.number}. ${news}`)
-  }
-
   return createEffect(findNextSave, ({ task }, signal) => {
     const cancel = grading.startQueued(task, (outcome) => {
       refreshProgress(store)
       dispatch(trackSlot.send({ kind: 'track-save-dequeued', task }))
-      if (outcome.kind === 'graded') announce(task, describeVerdict(outcome.report))
-      if (outcome.kind === 'error') announce(task, outcome.message)
+      if (outcome.kind === 'graded') announce(task, describeVerdict(outcome.report), store)
+      if (outcome.kind === 'error') announce(task, outcome.message, store)
     })
     stopOnAbort(signal, cancel)
-    announce(task, "It's being graded.")
   })
 }

@@ -14,6 +14,7 @@ import {
   type Keymap,
   unavailable,
   unless,
+  withHelp,
 } from '../../kit/keys/keymap.ts'
 import { bindSkipToAnswer } from '../../kit/keys/next-step.ts'
 import {
@@ -86,7 +87,10 @@ export function findProblemStep({ run, answer, nextStep }: RunScreenState): KeyB
 /** A pane's border and padding, in columns. */
 const paneMargin = 4
 
-const nextNode = bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node')
+const nextNode = withHelp(
+  'Select the next node',
+  bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node'),
+)
 const closeOverlay = bind(
   'back',
   sendToRun({ kind: 'run-overlay', overlay: undefined }),

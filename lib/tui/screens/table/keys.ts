@@ -7,6 +7,7 @@ import {
   type Keymap,
   unavailable,
   unless,
+  withHelp,
 } from '../../kit/keys/keymap.ts'
 import { addNextStep, bindSkipToAnswer, noNextStep } from '../../kit/keys/next-step.ts'
 import {
@@ -93,10 +94,10 @@ function bindProgramSwitch(table: TableState): KeyBinding {
   const { request, tab } = table
   const toggle = tableSlot.set({ ...openTable({ ...request, isReference: !request.isReference }), tab })
   if (request.isReference && request.file !== undefined)
-    return bind('answer', toggle, 'Play your program', 'yours')
+    return withHelp('Play your program', bind('answer', toggle, 'Play your program', 'yours'))
   return unless(
     getOwnFile(table) === undefined && 'There is no other program to play.',
-    bind('answer', toggle, 'Play our solution', 'our solution'),
+    withHelp('Play our solution', bind('answer', toggle, 'Play our solution', 'our solution')),
   )
 }
 

@@ -101,7 +101,7 @@ async function openChallenge(name: string, { isScreenReader = false, program = '
       const [command, argument = ''] = word.split(':')
       if (/^n\d$/.test(word)) while (getSelectedNode(getPlay()) !== word) await press('down')
       else if (command === 'send' || command === 'clock') {
-        await press(command === 'send' ? 'enter' : 'k')
+        await press(command === 'send' ? 'enter' : '@')
         await choose(Number(argument))
       } else if (command === 'wait') await press(...Array<string>(Number(argument)).fill(':advance'))
       else if (command === 'drop') await dropMessageTo(argument)
@@ -158,7 +158,7 @@ describe.each(shippedChallenges)('$name', ({ name, challenge }) => {
 
 it('offers only the allowed faults, and only as many', async () => {
   const { getPlay, perform } = await openChallenge('1.2 split-tree')
-  await perform('b d k t x n2 x')
+  await perform('b d @ t x n2 x')
   expect(getPlay()).toMatchObject({
     hasTraffic: false,
     plan: { faults: [{ kind: 'crash', node: 'n1' }] },

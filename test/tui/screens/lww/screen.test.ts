@@ -4,7 +4,7 @@ import { sceneDurationMs } from '../../../../lib/tui/screens/lww/state.ts'
 import { runRaceInProcess } from '../../../support/race.ts'
 import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
-import { toKeys } from '../../start-session.ts'
+import { inspect, toKeys } from '../../start-session.ts'
 
 const stepsToLoss = Array<string>(7).fill('right')
 const createRaceSpy = () => vi.fn(async (config: RaceConfig) => runRaceInProcess(config))
@@ -24,6 +24,18 @@ describe('lost write screen', () => {
     for (let step = 1; step < 13; step++)
       expect(await press('right')).not.toMatch(/…|\d events|network +[a-z]*tion/)
     expect(await press()).toContain('◆union')
+  })
+
+  it('leads through every step with Enter, and then closes', async () => {
+    const { session, press } = await renderApp()
+    await press('l')
+    const times = new Set<number | undefined>()
+    for (let presses = 0; presses < 30 && inspect(session).screen === 'lww'; presses++) {
+      times.add(inspect(session).lww?.playback.at)
+      await press('enter')
+    }
+    expect(times.size).toBe(13)
+    expect(inspect(session).screen).toBe('track')
   })
 
   it('scrolls to the second store in a small window', async () => {

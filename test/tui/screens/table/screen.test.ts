@@ -143,6 +143,8 @@ it('plays plain gossip for a task that has no cluster, and goes back to the list
 it("describes the stepper's own keys in its help, on one screen", async () => {
   const { press } = await renderApp({ runTable })
   const help = await press('w', 'enter', '?')
-  expect(help).toMatch(/enter .*last change.*next event.*this node's events.*next variable/s)
+  expect(help).toMatch(/next event.*this node's events/s)
+  // This run has no code, so it has no variables.
+  expect(help).not.toMatch(/last change|next variable/)
   expect(help).not.toMatch(/\d+ more/)
 })
