@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { loadInterviewQuestions } from '../../lib/course/study/interview.ts'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { expectNumbers, hasDigits, listNumbers } from '../support/numbers.ts'
 import { joinQuestionText } from '../support/question-text.ts'
 import { matchQuote } from '../support/quotes.ts'
 import { expectSuccess, runWorkbench } from './in-process.ts'
@@ -24,7 +25,8 @@ const getDebriefCell = ({ reports }: Output, row: number, column: number) =>
   reports[0]?.debrief.findings.table.rows[row]?.[column]
 
 /**
- * For each command that a question quotes, in order, the words that its output must back.
+ * For each command that a question quotes, in order, the numbers that its output must back. A neighboring number
+ * tells a small one from the others in the answer.
  * test/course/study/numbers.test.ts computes the same numbers without the commands.
  */
 const quotes: Record<string, ((output: Output) => string)[]> = {
@@ -34,7 +36,7 @@ const quotes: Record<string, ((output: Output) => string)[]> = {
       return `${line} messages in a line, ${grid} in a 5×5 grid and ${mesh} in a full mesh`
     },
   ],
-  'flood-or-tree': [(output) => `(${getDebriefCell(output, 2, 3)} versus`],
+  'flood-or-tree': [(output) => `${getDebriefCell(output, 2, 3)} versus 24`],
   'forward-once': [
     ({ coverage, pAll }) =>
       `${formatPercent(coverage)} of them on average, but reaches all of them in only ${formatPercent(pAll)}`,
@@ -57,12 +59,12 @@ const quotes: Record<string, ((output: Output) => string)[]> = {
     ({ minFanout }) => `${minFanout} for 1,000`,
     ({ minFanout }) => `${minFanout} for 10,000`,
     ({ pAll }) => `only ${formatPercent(pAll)} of runs`,
-    ({ minFanout }) => `gives ${minFanout}, and`,
-    ({ minFanout }) => `it rises to ${minFanout}`,
+    ({ minFanout }) => `with 0.9·K, the fanout rises from ${minFanout}`,
+    ({ minFanout }) => `with 0.9·K, it rises from 12 to ${minFanout}`,
   ],
   tuning: [
-    ({ minRounds }) => `gives ${minRounds} rounds, and`,
-    ({ minRounds }) => `gives ${minRounds} rounds in lockstep.`,
+    ({ minRounds }) => `from 25 to 1,000 nodes, the rounds rise from ${minRounds}`,
+    ({ minRounds }) => `they rise from 5 to ${minRounds}`,
   ],
   'design-membership': [
     ({ timeMs }) => `a median of ${(timeMs.median / 1000).toFixed(1)} s`,
@@ -110,13 +112,13 @@ it('every command in an interview answer has a quote to check', () => {
 it.each(cases)('the answer to $id agrees with its commands', async ({ id, text, commands }) => {
   for (const [index, quote] of (quotes[id] ?? []).entries()) {
     const command = commands[index] ?? ''
-    expect(text, command).toMatch(matchQuote(quote(await runOnce(command))))
+    expectNumbers(text, quote(await runOnce(command)))
   }
 })
 
-// The JSON has no field for this number.
+// The JSON has no field for this number, which is the answer's last.
 it("the one-sender bound's fanout is printed by the command that its answer gives", async () => {
   const { text = '', commands = [] } = cases.find(({ id }) => id === 'one-sender-bound') ?? {}
-  const fanout = /formula's answer of (\d+)/.exec(text)?.[1]
+  const fanout = listNumbers(text).findLast(hasDigits)
   expect(await expectSuccess(commands[0] ?? '')).toMatch(matchQuote(`K = ${fanout}`))
 })

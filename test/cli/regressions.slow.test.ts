@@ -181,7 +181,7 @@ it.each(['1.5', '3.3', '4.1', '4.3'])(
     const verdicts = []
     for (const source of [buggy, buggy.replace('peer, log.length', 'peer, offset + page.entries.length')]) {
       const options = await harness.createGradeOptions(task, source)
-      const lossyRuns = planRuns(options.grader, 1).filter(({ plan }) => plan.seed === 1011)
+      const lossyRuns = planRuns(options.grader, 1).filter(({ plan }) => plan.shape === 'lossy')
       verdicts.push((await gradeRuns(options, lossyRuns)).report.verdict)
     }
     expect(verdicts).toEqual(['violated', 'passed'])

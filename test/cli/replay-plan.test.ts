@@ -35,6 +35,18 @@ const cwd = createTempDir({
       })),
     },
   }),
+  'reads.plan.json': serializePlanFile({
+    task: '1.1',
+    plan: {
+      ...plan,
+      operations: [100, 200, 300, 400, 500, 600].map((at) => ({
+        at,
+        client: 'c1',
+        node: 'n1',
+        body: { type: 'read' },
+      })),
+    },
+  }),
   'bad.plan.json': serializePlanFile({ task: '1.1', plan: { ...plan, until: -1 } }),
   'throws.ts': `export default function (node) {
   node.on('read', () => ({ type: 'read_ok', messages: [] }))
@@ -56,6 +68,7 @@ describe.concurrent('a plan file', () => {
     ['partition', floods, 1, /n1 can't send to n2.*broadcast 7 at n1.*heals.*didn't converge.* n2/],
     ['partition', retries, 0, /n2 learns 7.*replicas agree/],
     ['copies', retries, 0, /n2 learns 100, 200.*replicas agree/],
+    ['reads', floods, 0, /100 ms 6 requests, until 600 ms.*1 s Heal.*7 s The plan ends/],
     ['plans/short', floods, 0, /differ so far/],
     ['partition', 'throws.ts', 1, /last words.*failed with an error.*throws\.ts:3:\d+: Error: boom/],
     [

@@ -27,7 +27,10 @@ it("skips the heavy runs of an incorrect program, and doesn't pass the checks th
     { ...options, file: mistakeFile(options.task, 'evicts-peers'), onEvent },
     runs,
   )
-  expect(names).toEqual(['mesh-5', 'configured', 'partition', 'mid-exchange', 'generated'])
+  const light = options.grader.scenarios.filter(
+    ({ isHeavy, limit, seeds }) => !isHeavy && !limit && seeds !== 0,
+  )
+  expect(names).toEqual(light.map(({ name }) => name))
   expect(Object.fromEntries(report.checks.map(({ id, status }) => [id, status]))).toMatchObject({
     convergence: 'failed',
     configure: 'passed',

@@ -9,7 +9,7 @@ export function renderRoundCurve(
   informed: readonly number[],
   total: number,
   { width, paint, symbols }: RenderOptions,
-  { height = 10, caption = 'nodes informed' } = {},
+  { height, caption }: { height: number; caption: string },
 ): string[] {
   const lastRound = Math.max(1, informed.length - 1)
   const topLabel = formatMetric(total)

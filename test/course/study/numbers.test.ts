@@ -11,26 +11,20 @@ import { computeReachDistribution } from '../../../lib/theory/forward-once.ts'
 import { findSingleSenderFanout } from '../../../lib/theory/independent-fanout.ts'
 import { findMinFanout } from '../../../lib/theory/minimum-fanout.ts'
 import { computeExpectedRounds } from '../../support/expected-rounds.ts'
+import { hasDigits, listNumbers } from '../../support/numbers.ts'
 import { joinQuestionText } from '../../support/question-text.ts'
-import { containsQuote, matchQuote } from '../../support/quotes.ts'
+import { containsQuote } from '../../support/quotes.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
-const toPlainText = (text: string) =>
-  text
-    .replace(/\]\([^)]*\)/g, ']')
-    .replace(/`[^`]*`/g, '…')
-    .split(/\s+/)
-    .join(' ')
 
 /**
- * Quotes from the study material, with … for inline code. Each number is computed here or cited from a source.
+ * Each entry's numbers, in order. A number is computed here, cited from a source, or the premise of an example.
  * test/cli/interview-commands.slow.test.ts runs the commands that the answers give.
  */
-type Claims = {
-  computed: string[]
-  cited: [sentence: string, source: RegExp][]
-}
+type Claims = Record<string, (string | { claim: string; source: RegExp })[]>
+
+const cite = (claim: string, source: RegExp) => ({ claim, source })
 
 const solveOnce = (nodes: number, target = 0.99) =>
   findMinFanout({ nodes, target, model: 'once', rounds: 'inf', loss: 0, crashed: 0 })
@@ -58,7 +52,7 @@ const countMeshLinks = (nodes: number) => (nodes * (nodes - 1)) / 2
 const detectionPeriods = Math.E / (Math.E - 1)
 const merkleHashes = 1 + 16 * 3 * (Math.log(1e6) / Math.log(16))
 
-function computeClaims(): string[] {
+function listInterviewClaims(): Claims {
   const [k25, k100, k1000, k10000] = [25, 100, 1000, 10_000].map((nodes) => solveOnce(nodes).minFanout)
   const lowTarget = solveOnce(1000, 0.7)
   const fiveRounds = solveForever(5)
@@ -68,36 +62,82 @@ function computeClaims(): string[] {
   const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mode) =>
     computeExpectedRounds(1000, mode).toFixed(2),
   )
-  return [
-    `With 25 nodes, flooding one value takes ${countFloodMessages(25, 24)} messages in a line, ${countFloodMessages(25, 40)} in a 5×5 grid and ${countFloodMessages(25, countMeshLinks(25))} in a full mesh`,
-    `which is ${countFloodMessages(25, countMeshLinks(25)) / 24} times as many in a full mesh of 25 nodes (${countFloodMessages(25, countMeshLinks(25))} versus 24)`,
-    `one request becomes ${3 ** 3} calls`,
-    `fanout is ${k25} for 25 nodes, ${k100} for 100, ${k1000} for 1,000 and ${k10000} for 10,000`,
-    `with a fanout of 8 instead of ${k1000}, only ${formatPercent(lowTarget.deliveryAt(8).reach.pAll)} of runs reach all 1,000 nodes`,
-    `For c = ${(-Math.log(-Math.log(0.99))).toFixed(1)}, this probability is 0.99`,
-    `raises the fanout by only ln 10 ≈ ${Math.LN10.toFixed(1)}`,
-    `each sender reaches ${1 - 0.1}·K`,
-    `gives ${k1000}, and with … it rises to ${Math.ceil((Math.log(1000) - Math.log(-Math.log(0.99))) / 0.9)}`,
-    `gives ${countRounds(25, 3)} rounds, and … gives ${countRounds(1000, 3)} rounds`,
-    `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds in ${formatPercent(fiveRounds.deliveryAt(3).reach.pAll)} of runs`,
-    `the formula's answer of ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} for comparison`,
-    `${spellNumber(Math.round(bound / needed))} times the traffic: ${Math.round(bound).toLocaleString('en-US')} messages on average, against ${Math.round(needed)}`,
-    `Missing at least one of the ${25 - 1} peers is up to ${25 - 1} times`,
-    `Synchronous rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds in ${formatPercent(solveForever(7).deliveryAt(2).reach.pAll)} of runs`,
-    `With 25 nodes, a value reaches ${fanout2[0]} of them on average, but reaches all of them in only ${fanout2[1]} of runs`,
-    `With three peers, the numbers are ${fanout3[0]} and ${fanout3[1]}`,
-    // The grader for 2.1 checks 2,000 broadcasts against these values.
-    `exclude the sender, the numbers are ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]} with two peers. With three, they are ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
-    `informing 1,000 nodes takes ${push} rounds with push, ${pull} with pull and ${pushPull} with both`,
-    `For a million leaves, d = 3 and b = 16, that's about ${Math.round(merkleHashes / 10) * 10} hashes`,
-    `e/(e − 1) ≈ ${detectionPeriods.toFixed(2)} periods`,
-    `With a 1 s period, about ${Math.floor(10 - detectionPeriods)} s`,
-    `which is ${4 * Math.log10(1000)} s for 1,000 nodes`,
-    `reached after 8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean intervals`,
-    `It takes about ${Math.round(8 * Math.LN10)} s`,
-    `φ = 8 would mean one false alarm in 10⁸ heartbeats`,
-    `A binary tree of 100 nodes is ${spellNumber(Math.floor(Math.log2(100)))} edges deep`,
-  ]
+  const mesh = countFloodMessages(25, countMeshLinks(25))
+  return {
+    'flood-cost': [
+      `25 nodes: line ${countFloodMessages(25, 24)}, ${countFloodMessages(25, 40)} in a 5×5 grid, mesh ${mesh}`,
+    ],
+    'flood-or-tree': [`${mesh / 24} times as many for 25 nodes (${mesh} versus 24)`],
+    'random-peers': ['fanout 2'],
+    batching: [cite('from 0 to 5 in version 4.0', /KIP-1030/)],
+    'safe-retries': [`three attempts, ${3 ** 3} calls`],
+    'forward-once': [
+      `25 nodes: mean ${fanout2[0]}, all ${fanout2[1]}`,
+      `three peers: ${fanout3[0]} and ${fanout3[1]}`,
+      // The grader for 2.1 checks 2,000 broadcasts against these values.
+      `without the sender: ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]} with two peers`,
+      `three peers: ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
+      `K = ${solveForever(7).minFanout}, 25 nodes, 7 rounds: ${formatPercent(solveForever(7).deliveryAt(2).reach.pAll)}`,
+    ],
+    'one-sender-bound': [
+      'rounds 1 and 2',
+      `K = ${fiveRounds.minFanout}, 25 nodes, 5 rounds: ${formatPercent(fiveRounds.deliveryAt(3).reach.pAll)}`,
+      `${25 - 1} peers, up to ${25 - 1} times as likely`,
+      `${spellNumber(Math.round(bound / needed))} times the traffic`,
+      `${Math.round(bound).toLocaleString('en-US')} messages against ${Math.round(needed)}`,
+      `the formula gives ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)}`,
+    ],
+    'log-fanout': [
+      `c = ${(-Math.log(-Math.log(0.99))).toFixed(1)} for 0.99`,
+      `ln 10 ≈ ${Math.LN10.toFixed(1)}`,
+      `${k25} for 25 nodes, ${k100} for 100, ${k1000} for 1,000 and ${k10000} for 10,000`,
+      `8 instead of ${k1000}: ${formatPercent(lowTarget.deliveryAt(8).reach.pAll)} reach all 1,000`,
+      'fanout 1 or 2, if nodes keep sending',
+      `with loss, a sender reaches ${1 - 0.1}·K`,
+      `${k1000} rises to ${Math.ceil((Math.log(1000) - Math.log(-Math.log(0.99))) / 0.9)}`,
+    ],
+    'push-or-pull': [`1,000 nodes: push ${push}, pull ${pull}, both ${pushPull}`],
+    'find-differences': [
+      `a million leaves, d = 3, b = 16: ${Math.round(merkleHashes / 10) * 10} hashes`,
+      '1 and "1", [1,2] and [12]',
+    ],
+    'cassandra-gossip': [
+      cite('version 6.0 has a fourth peer', /Gossiper/),
+      cite('tokens are gossiped in 5.0, but not in 6.0', /CEP-21/),
+    ],
+    tuning: [
+      cite('25 nodes, 100 operations per second, 100 ms per hop', /Glomers/),
+      cite('3d: 30 messages, median 400 ms, maximum 600 ms', /exercise 3d/),
+      cite('20 messages, 1 s and 2 s in 3e', /exercise 3e/),
+      cite('3 peers every 200 ms', /Consul: gossip parameters/),
+      cite('4·⌈log₁₀(n + 1)⌉ transmissions', /memberlist/),
+      `25 and 1,000 nodes: ${countRounds(25, 3)} and ${countRounds(1000, 3)} rounds`,
+    ],
+    'detection-deadline': [
+      `e/(e − 1) ≈ ${detectionPeriods.toFixed(2)} periods`,
+      `a 1 s period leaves ${Math.floor(10 - detectionPeriods)} s`,
+      cite('4·log₁₀ n periods', /memberlist/),
+      `${4 * Math.log10(1000)} s for 1,000 nodes`,
+      cite('2n − 1 periods apart', /SWIM/),
+    ],
+    'tree-shape': [`100 nodes, ${spellNumber(Math.floor(Math.log2(100)))} edges deep`],
+    'hybrid-broadcast': [cite('6 links per node', /gossipsub/)],
+    'lww-losses': [cite('in 2013, Riak lost 30–70%', /Kingsbury/)],
+    'per-server-vectors': [cite('since Riak 2.0', /Riak: causal context/)],
+    'measuring-a-store': ['95th percentile'],
+    'design-key-value-store': [cite('N = 3, R = 2, W = 2', /DeCandia/)],
+    'timeout-or-phi': [
+      'φ = 8 is a false alarm in 10⁸ heartbeats',
+      cite('a default threshold of 8', /FailureDetector/),
+      `about ${Math.round(8 * Math.LN10)} s`,
+      `8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean intervals`,
+      cite('version 2.2 recommends 10 or 12', /DataStax: failure detection/),
+    ],
+    'design-membership': [
+      ...computeMembershipClaims(10_000),
+      cite('5,000 clients per pool', /Consul: operating at scale/),
+    ],
+  }
 }
 
 /** Closed forms for memberlist's LAN defaults. */
@@ -119,61 +159,34 @@ function computeMembershipClaims(nodes: number): string[] {
   ]
 }
 
-const claims: Claims = {
-  computed: [...computeClaims(), ...computeMembershipClaims(10_000)],
-  cited: [
-    ['changed from 0 to 5 in version 4.0', /KIP-1030/],
-    [
-      'Through version 5.0, it does: gossip carries tokens and the schema version. The alpha of 6.0',
-      /CEP-21/,
-    ],
-    ['Gossip Glomers exercises run 25 nodes at 100 operations per second, with 100 ms per hop', /Glomers/],
-    [
-      'Exercise 3d allows 30 messages per operation, a median latency of 400 ms and a maximum latency of 600 ms',
-      /exercise 3d/,
-    ],
-    ['20 messages, 1 s and 2 s in exercise 3e', /exercise 3e/],
-    ['gossips to 3 peers every 200 ms', /Consul: gossip parameters/],
-    [
-      'In the alpha of version 6.0, the sender may also contact a cluster metadata node as a fourth peer',
-      /Gossiper/,
-    ],
-    ['after 4·⌈log₁₀(n + 1)⌉ transmissions', /memberlist/],
-    ['memberlist waits at least 4·log₁₀ n periods', /memberlist/],
-    ['never more than 2n − 1 periods apart', /SWIM/],
-    ['a default threshold of 8', /FailureDetector/],
-    ['version 2.2 recommends 10 or 12 on Amazon EC2', /DataStax: failure detection/],
-    ['about 6 links per node by default', /gossipsub/],
-    ["Kingsbury's 2013 tests, Riak with last-write-wins lost 30–70% of writes", /Kingsbury/],
-    ['Riak has supported dotted version vectors since version 2.0', /Riak: causal context/],
-    ['N = 3, R = 2 and W = 2, a common choice in Dynamo', /DeCandia/],
-    ['at most 5,000 Consul clients per pool', /Consul: operating at scale/],
-  ],
+const glossaryAndMistakeClaims: Claims = {
+  // The entries cite sources for these.
+  'Periodic gossip': ['Consul gossips every 200 ms'],
+  'Packet size limit': ['1,400 bytes in memberlist'],
+  'no-dedup': ["Amazon's outage in 2008"],
+  'fire-and-forget': ['Bailis and Kingsbury, 2014'],
+  // These follow from the definitions.
+  Fanout: ['1 is enough, if nodes resend'],
+  'Message overhead': ['zero for a tree'],
+  Digest: ['1 and "1"'],
+  Percentile: ['the 99th covers 99%', 'the 50th is the median'],
 }
 
-/** Digits that need no verification: names, formulas, versions and the premises of questions. */
+/** Names and formulas. A changed formula no longer matches, so its digits count as unverified numbers. */
 const ignoredPatterns = [
   /\btasks? \d\.\d((,| and) \d\.\d)*/gi,
-  /\bpart 4\b/g,
-  /\bACK2\b/g,
-  /\bn[1-9]\b/g,
-  /\bp99\b/g,
+  /\b(part 4|ACK2|n[1-9]|p99|2P-Set|libp2p|S3|EC2)/g,
   /\bHTTP\/(?:1\.1|2)(?!\d)/g,
   /\{s:\d\}/g,
-  /2P-Set/g,
   /2E − \(n − 1\)/g,
+  /m \/ \(n − 1\) − 1\b/g,
+  /\(1 − K\/\((N−1|n − 1)\)\)\^[NR]/g,
   /\bn − 1\b/g,
-  /\(1 − K\/\(N−1\)\)\^[NR]/g,
-  /\blibp2p\b/g,
   /1 \+ b·d·log_b L/g,
+  /4·⌈log₁₀\(n \+ 1\)⌉/g,
+  /4·log₁₀ n/g,
+  /e\/\(e − 1\)/g,
   /ln 10\b/g,
-  /\bfanout of 2 sometimes reaches\b/g,
-  /\bfanout of 1 or 2 is enough\b/g,
-  /\bin round [12]\b/g,
-  /from 25 to 1,000 nodes/g,
-  /1 from "1", and \[1,2\] from \[12\]/g,
-  /"All 25"/g,
-  /95th percentile/g,
 ]
 
 it('a quoted number matches only the whole number', () => {
@@ -181,57 +194,35 @@ it('a quoted number matches only the whole number', () => {
   expect(texts.filter((text) => containsQuote(text, '5'))).toEqual(['about 5.', 'f(5, 6)'])
 })
 
-describe('numbers in interview answers', () => {
-  const questions = loadInterviewQuestions(root, track).map((question) => ({
-    text: toPlainText(joinQuestionText(question)),
-    sources: question.sources,
-  }))
-  const findQuestions = (sentence: string) => questions.filter(({ text }) => containsQuote(text, sentence))
+type Entry = { id: string; text: string; sources?: readonly { text: string }[] }
 
-  it.each(claims.computed)('match the computed value: %s', (sentence) => {
-    expect(findQuestions(sentence)).not.toEqual([])
+const answers: Entry[] = loadInterviewQuestions(root, track).map((question) => ({
+  ...question,
+  text: joinQuestionText(question),
+}))
+const glossaryAndMistakes: Entry[] = [
+  ...loadConcepts(root, track).map(({ term, text }) => ({ id: term, text })),
+  ...loadKeyMistakes(root, track).map(({ slug, whyItMatters }) => ({ id: slug, text: whyItMatters })),
+]
+
+describe.each([
+  ['interview answers', answers, listInterviewClaims()],
+  ['the glossary and key mistakes', glossaryAndMistakes, glossaryAndMistakeClaims],
+])('numbers in %s', (_, entries, claims) => {
+  it('are claimed only for entries that exist', () => {
+    expect(entries.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(claims)))
   })
 
-  it.each(claims.cited)('cite a source: %s', (sentence, source) => {
-    const hasSource = findQuestions(sentence).map(({ sources }) =>
-      sources.some(({ text }) => source.test(text)),
-    )
-    expect(hasSource).toEqual([true])
-  })
-
-  it('are all verified by this file', () => {
-    const known = [...claims.computed, ...claims.cited.map(([sentence]) => sentence)]
-    const texts = questions.map(({ text }) => text)
-    expect(findUnverified(texts, known), failureHint).toEqual([])
-  })
-})
-
-describe('numbers in the glossary and key mistakes', () => {
-  const known = [
-    // The entries cite sources for these.
-    'every 200 ms on a local network',
-    'limits a gossip packet to 1,400 bytes by default',
-    'In July 2008, Amazon S3',
-    'Bailis and Kingsbury, 2014',
-    // These follow from the definitions.
-    'If nodes resend in every round, a fanout of 1 is enough',
-    'm / (n − 1) − 1, for m payload messages and n nodes. For a tree, the result is zero',
-    'such as 1 and "1"',
-    'with probability (1 − K/(n − 1))^R',
-    'the 99th percentile is the smallest sample that at least 99% of the samples',
-    'The 50th percentile is the median',
-  ]
-  const texts = [
-    ...loadConcepts(root, track).map(({ text }) => toPlainText(text)),
-    ...loadKeyMistakes(root, track).map(({ whyItMatters }) => toPlainText(whyItMatters)),
-  ]
-
-  it.each(known)('still include: %s', (sentence) => {
-    expect(texts.filter((text) => containsQuote(text, sentence))).not.toEqual([])
-  })
-
-  it('are all listed in this file', () => {
-    expect(findUnverified(texts, known), failureHint).toEqual([])
+  it.each(entries)('are computed or cited in $id', ({ id, text, sources = [] }) => {
+    const own = claims[id] ?? []
+    const expected = own.flatMap((entry) => listQuantities(typeof entry === 'string' ? entry : entry.claim))
+    const stated: string[] = []
+    // A number in words needs no claim, so it counts only where one is expected.
+    for (const number of listQuantities(text))
+      if (hasDigits(number) || number === expected[stated.length]) stated.push(number)
+    expect(stated, failureHint).toEqual(expected)
+    for (const { claim, source } of own.filter((entry) => typeof entry !== 'string'))
+      expect(sources.map(({ text }) => text).join('\n'), claim).toMatch(source)
   })
 })
 
@@ -248,18 +239,12 @@ describe("numbers in a compared program's description appear in its source", asy
   )
 })
 
-const failureHint = 'Unverified number. Compute it or cite its source in test/course/study/numbers.test.ts'
+const failureHint = "Compute or cite each number, in the text's order, in test/course/study/numbers.test.ts"
 
-/** Returns an excerpt around the first unverified digit in each text. */
-function findUnverified(texts: string[], known: readonly string[]): string[] {
-  return texts.flatMap((text) => stripVerified(text, known).match(/.{0,50}\d.{0,50}/)?.[0] ?? [])
-}
-
-function stripVerified(text: string, sentences: readonly string[]): string {
-  const stripped = [...sentences]
-    .sort((a, b) => b.length - a.length)
-    .reduce((rest, sentence) => rest.replaceAll(matchQuote(sentence), ' '), text)
-  return ignoredPatterns.reduce((rest, pattern) => rest.replace(pattern, ' '), stripped)
+function listQuantities(text: string): string[] {
+  return listNumbers(
+    ignoredPatterns.reduce((rest, pattern) => rest.replace(pattern, '…'), text.replace(/\s+/g, ' ')),
+  )
 }
 
 function spellNumber(number: number): string {

@@ -1,9 +1,9 @@
-import { expect, it } from 'vitest'
+import { it } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { readTaskText } from '../../../lib/course/track/task-text.ts'
 import { findMinRounds } from '../../../lib/theory/minimum-rounds.ts'
 import { computeExpectedRounds } from '../../support/expected-rounds.ts'
-import { matchQuote } from '../../support/quotes.ts'
+import { expectNumbers } from '../../support/numbers.ts'
 
 // Verifies the explanatory numbers quoted from README.md files. Grading limits are tested with each grader.
 
@@ -23,20 +23,17 @@ const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mod
   computeExpectedRounds(1000, mode).toFixed(2),
 )
 
-const sentences: [task: string, sentence: string][] = [
-  ['2.1', `For K = 2, the solution is ${(100 * solveReach(2)).toFixed(2)}%. That is the limit for large n`],
-  [
-    '2.1',
-    `exceed ln n, which is ${Math.log(25).toFixed(1)} for 25 nodes and ${Math.log(1000).toFixed(1)} for 1,000`,
-  ],
+const claims: [task: string, claim: string][] = [
+  ['2.1', `For K = 2, the solution is ${(100 * solveReach(2)).toFixed(2)}%`],
+  ['2.1', `ln n is ${Math.log(25).toFixed(1)} for 25 nodes and ${Math.log(1000).toFixed(1)} for 1,000`],
   [
     '2.2',
-    `takes ${exactRounds(25)} rounds for 25 nodes, ${exactRounds(1000)} for 1,000 and ${exactRounds(1_000_000)} for 1,000,000`,
+    `${exactRounds(25)} rounds for 25 nodes, ${exactRounds(1000)} for 1,000 and ${exactRounds(1_000_000)} for 1,000,000`,
   ],
-  ['2.3', `is ${push} with push, ${pull} with pull, and ${pushPull} with both`],
+  ['2.3', `${push} with push, ${pull} with pull, and ${pushPull} with both`],
 ]
 
-it.each(sentences)('task %s contains: %s', (number, sentence) => {
+it.each(claims)('task %s has the numbers of: %s', (number, claim) => {
   const task = tasks.find((task) => task.number === number)
-  expect(task && readTaskText(task).split(/\s+/).join(' ')).toMatch(matchQuote(sentence))
+  expectNumbers(task ? readTaskText(task) : '', claim)
 })

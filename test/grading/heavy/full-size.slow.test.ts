@@ -12,15 +12,17 @@ const harness = await setUpHarness(2)
 
 async function gradeSource(task: string, source: string, name = 'program.ts') {
   const runs: { scenario: string; nodes: number; end: Trace['end']['kind'] }[] = []
+  const options = await harness.createGradeOptions(task, source, name)
   const { report } = await grade({
-    ...(await harness.createGradeOptions(task, source, name)),
+    ...options,
     onEvent(event) {
       if (event.kind !== 'run') return
       const { plan, end } = event.trace
       runs.push({ scenario: plan.scenario, nodes: plan.nodes.length, end: end.kind })
     },
   })
-  return { report, runs, noteIds: report.notes?.map(({ id }) => id) }
+  const planned = planRuns(options.grader, options.seed)
+  return { report, runs, planned, noteIds: report.notes?.map(({ id }) => id) }
 }
 
 const gradeFile = (name: string, file?: string) =>
@@ -44,9 +46,9 @@ describe('full-state gossip on 2.5', () => {
   )
 
   it('passes within the budget, after finishing every run', async () => {
-    const { report, runs, noteIds } = await gradeFile('2.5-within-budget')
+    const { report, runs, planned, noteIds } = await gradeFile('2.5-within-budget')
     expect([report.verdict, noteIds]).toEqual(['passed', undefined])
-    expect(runs.map(({ end }) => end)).toEqual(Array(33).fill('finished'))
+    expect(runs.map(({ end }) => end)).toEqual(planned.map(() => 'finished'))
     expect(runs).toContainEqual({ scenario: 'load', nodes: 25, end: 'finished' })
     expect(report.checks.find(({ id }) => id === 'low-cost')).toMatchObject({ status: 'failed' })
   })

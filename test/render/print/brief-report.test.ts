@@ -63,3 +63,21 @@ it.each([renderBriefReport, renderFullReport, renderVerboseReport])(
     )
   },
 )
+
+it('leads from a verbose pass to our solution', () => {
+  expect(renderVerboseReport(passedReport, { ...plainStyle(80), base: '/' }).at(-1)).toContain(
+    'workbench solution 1.1',
+  )
+})
+
+it('says how to regrade a pass in another language', () => {
+  expect(render({ ...violatedReport, isStub: true, passedWith: './node' }).at(-1)).toMatch(/--file or --bin/)
+})
+
+it('suggests the calculator only to a learner who is tuning', () => {
+  const traffic = { measured: 33, limit: 30 } as NonNullable<Report['checks'][number]['traffic']>
+  const checks = [...violatedReport.checks, createCheck('cost', 'Cost', { status: 'failed', traffic })]
+  const renderTask = (task: string) => render({ ...violatedReport, task, checks }, 200).join('\n')
+  expect(renderTask('2.5')).toContain('workbench fanout 25 --latency 100')
+  expect(renderTask('1.1')).not.toContain('workbench fanout')
+})

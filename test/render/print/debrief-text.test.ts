@@ -2,8 +2,10 @@ import { expect, it } from 'vitest'
 import { paintPlain } from '../../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../../lib/render/format/symbols.ts'
 import { renderBriefReport } from '../../../lib/render/print/brief-report.ts'
+import { renderFindings } from '../../../lib/render/print/debrief-text.ts'
 import { reportSchema } from '../../../lib/report/report-schema.ts'
 import { debrief, debriefedReport } from '../../tui/fakes.ts'
+import { plainStyle } from '../style.ts'
 
 function render(changes: object, height = Infinity): string {
   const findings = { ...debrief.findings, ...changes }
@@ -39,4 +41,16 @@ it('says why the pass stands, below the figures that seem to contradict it', () 
   expect(render({ whyPassStands: 'n1 stays up' })).toContain(
     'No faults.\nYour pass stands, because n1 stays up.',
   )
+})
+
+it.each([
+  [true, 'still works'],
+  [false, 'now fails'],
+])('reports whether an earlier attack breaks the program: %s', (isBroken, result) => {
+  const rematch = { task: '1.1', isBroken, outcome: '' }
+  expect(
+    renderFindings({ ...debrief, rematch }, plainStyle(80))
+      .flat()
+      .join(' '),
+  ).toContain(`1.1 ${result}`)
 })

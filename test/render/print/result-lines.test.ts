@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { renderRerunResult } from '../../../lib/render/print/result-lines.ts'
+import { renderRerunResult, renderResultTotals } from '../../../lib/render/print/result-lines.ts'
 import type { GradeEvent } from '../../../lib/report/grade-event.ts'
+import type { Report } from '../../../lib/report/report.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'
-import { violatedReport } from '../reports.ts'
+import { passedReport, violatedReport } from '../reports.ts'
 import { plainStyle } from '../style.ts'
 
 const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
@@ -36,4 +37,13 @@ describe('renderRerunResult', () => {
   it("doesn't call a run that is too heavy a failure", () => {
     expect(render({ outcome: 'inconclusive' })).toBe('? The run 1.1-ring-of-6-s3 is too heavy to finish.')
   })
+})
+
+it.each<[Partial<Report>, RegExp]>([
+  [{ verdict: 'passed' }, /2 of 2 tasks.*workbench status/],
+  [{ isStub: true }, /1 of 2 tasks.*workbench show 1\.2/],
+  [{ verdict: 'inconclusive' }, /no verdict.*workbench grade 1\.2/],
+])('follows the totals with the next command if the last task has %j', (changes, expected) => {
+  const reports = [passedReport, { ...violatedReport, task: '1.2', ...changes }]
+  expect(renderResultTotals(reports, plainStyle(200)).join(' ')).toMatch(expected)
 })

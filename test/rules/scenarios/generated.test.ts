@@ -4,7 +4,7 @@ import { buildSeededPlan } from '../../../lib/rules/grader/planned-runs.ts'
 import type { FaultModel } from '../../../lib/rules/scenarios/fault-model.ts'
 import { generatedScenario } from '../../../lib/rules/scenarios/generated.ts'
 import { toRunSeed } from '../../../lib/rules/scenarios/run-seeds.ts'
-import { type ShapeName, standardRuns } from '../../../lib/rules/scenarios/run-shapes.ts'
+import { basicRuns, type ShapeName, standardRuns } from '../../../lib/rules/scenarios/run-shapes.ts'
 import { times } from '../../../lib/rules/scenarios/sampling.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
@@ -72,9 +72,9 @@ it('draws durations on a log scale', () => {
 
 it('includes a long partition in the basic runs', () => {
   for (let seed = 1; seed <= 50; seed++)
-    expect(Math.max(...drawPlans(baseModel, 10, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
-      20_000,
-    )
+    expect(
+      Math.max(...drawPlans(baseModel, basicRuns.length, seed * 1000 + 1).flatMap(getPartitionMs)),
+    ).toBeGreaterThan(20_000)
 })
 
 it.each<[string, (plan: Plan) => boolean]>([
@@ -128,7 +128,7 @@ it('sends no request to a node that is paused or down, and limits crashes', () =
 
 it('has one run with many nodes and one with hundreds of requests in the basic runs, and keeps half small', () => {
   for (let seed = 1; seed <= 20; seed++) {
-    const plans = drawPlans({ ...baseModel, nodes: { min: 2, max: 25 } }, 10, seed * 1000 + 1)
+    const plans = drawPlans({ ...baseModel, nodes: { min: 2, max: 25 } }, basicRuns.length, seed * 1000 + 1)
     expect([
       plans.filter(({ nodes }) => nodes.length >= 10).length,
       plans.filter(({ operations }) => operations.length > 300).length,
@@ -207,7 +207,7 @@ it.each<[string, (ms: number) => number]>([
 ])('wraps %s between two requests', (_, truncate) => {
   const wraps = ({ operations, epochMs = 0 }: Plan) =>
     pairwise(operations).some(([a, b]) => truncate(epochMs + b.at) < truncate(epochMs + a.at))
-  expect(drawPlans(baseModel, 10, 1001).some(wraps)).toBe(true)
+  expect(drawPlans(baseModel, basicRuns.length, 1001).some(wraps)).toBe(true)
 })
 
 it('has every node write faster than a round trip, for longer than the deadline, in a dense run', () => {

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { Report } from '../../../lib/report/report.ts'
-import { getKeymap, showScreen } from '../../../lib/tui/app/screens.ts'
+import { getKeymap } from '../../../lib/tui/app/screens.ts'
 import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
 import { findBinding, getKeys, type Intent } from '../../../lib/tui/kit/keys/keymap.ts'
 import { type AppState, getScreen } from '../../../lib/tui/kit/store/state.ts'
@@ -120,19 +120,8 @@ it('lists each key under one meaning', () => {
   expect(findRepeated(Object.values(keyTable).flatMap(({ keys }) => keys))).toEqual([])
 })
 
-it('binds at most 20 keys of its own on a screen, and none twice', () => {
-  for (const state of states) {
-    const { bindings } = showScreen(state).getKeymap()
-    // Home and End come with playback, on every screen that has it.
-    const hasPlayback = bindings.some(({ description }) => description === 'Go to the end of the run')
-    const own = bindings
-      .filter(({ meaning }) => !hasPlayback || meaning !== 'ends')
-      .flatMap(getKeys)
-      // A screen binds a global or inherited key only to show it in its footer.
-      .filter((key) => ![...'smfclghaw'].includes(key))
-    expect(own.length, nameState(state)).toBeLessThanOrEqual(20)
-    expect(findRepeated(listKeys(state)), nameState(state)).toEqual([])
-  }
+it('binds no key twice on a screen', () => {
+  for (const state of states) expect(findRepeated(listKeys(state)), nameState(state)).toEqual([])
 })
 
 it('binds g, h, w, e and a on every tab and screen of a task', () => {

@@ -72,7 +72,6 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
     bindPair('tab', (by) => send({ kind: 'play-tab', by }), 'view'),
     ...(isStandalone ? [] : [confirmDiscard(play, 'Leave', back)]),
     ...listPlanBindings(state, play),
-    // A screen has at most 20 keys.
     play.challenge ? withoutKey(nextValue) : { ...nextValue, place: 'above-footer' as const },
     scrollPages,
     ...appKeys,

@@ -16,12 +16,12 @@ import averagesFailures from '../../../../solutions/2-gossip-protocol/2-fanout-p
 import forwardOnce from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
 import solution from '../../../../solutions/2-gossip-protocol/2-fanout-probability/solution.ts'
 import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
+import { expectNumbers } from '../../../support/numbers.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { findMinFanout } from './calculator.ts'
 
 const taskText = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/README.md', 'utf8')
 const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hints.md', 'utf8')
-const unwrap = (text: string) => text.replace(/\s+/g, ' ')
 const example: Calculation = { nodes: 25, target: 0.99, rounds: 5 }
 
 const missInEpidemic = (fanout: number) => epidemicModel.computeMiss(example, fanout)
@@ -50,7 +50,7 @@ describe('the numbers in README.md and hints.md', () => {
   it('give the epidemic probabilities in the hints', () => {
     const formatSuccess = (rounds: number) =>
       (1 - epidemicModel.computeMiss({ ...example, rounds }, 3)).toFixed(4)
-    expect(unwrap(hints)).toContain(`${formatSuccess(4)} after 4 rounds and ${formatSuccess(5)} after 5`)
+    expectNumbers(hints, `${formatSuccess(4)} after 4 rounds and ${formatSuccess(5)} after 5`)
   })
 })
 

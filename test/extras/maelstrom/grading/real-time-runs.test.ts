@@ -41,8 +41,11 @@ it('disables diagnoses that need exact timing', () => {
 it('reports the scenarios and the generated runs that it leaves out', async () => {
   const { grader: healing } = await loadTask('1.5')
   const find = (name: string) => healing.scenarios.find((scenario) => scenario.name === name)
-  expect(findOmittedRuns(healing, planRealTimeRuns(healing, 1))).toEqual({
-    titles: [find('lossy-grid')?.title, find('mid-exchange')?.title],
+  const runs = planRealTimeRuns(healing, 1)
+  const omitted = findOmittedRuns(healing, runs)
+  for (const { scenario } of runs) expect(omitted.titles).not.toContain(scenario.title)
+  expect(omitted).toEqual({
+    titles: expect.arrayContaining([find('lossy-grid')?.title, find('mid-exchange')?.title]),
     limits: expect.arrayContaining([expect.stringContaining('values')]),
     generatedRuns: (find('generated')?.seeds ?? 0) - 1,
   })

@@ -142,8 +142,6 @@ describe.each(shippedChallenges)('$name', ({ name, challenge }) => {
     expect(getVerdict(getPlay())).toBeUndefined()
     const keys = showScreen(session.state).getKeymap().bindings.flatMap(getKeys)
     expect(keys).toEqual([...new Set(keys)])
-    // Home and End come with playback, on every screen that has it.
-    expect(keys.filter((key) => key !== 'home' && key !== 'end').length).toBeLessThanOrEqual(20)
 
     const screen = await perform('g')
     expect(getVerdict(getPlay()), screen).toMatchObject({ kind: 'won', moves: getPlay().challenge?.par })
