@@ -5,7 +5,6 @@ import { devCheckCommand } from './commands/dev-check/command.ts'
 import { devNewCommand } from './commands/dev-new/command.ts'
 import { devPowerCommand } from './commands/dev-power/command.ts'
 import { doctorCommand } from './commands/doctor/command.ts'
-import { exploreCommand } from './commands/explore/command.ts'
 import { fanoutCommand } from './commands/fanout/command.ts'
 import { fuzzCommand } from './commands/fuzz/command.ts'
 import { gradeCommand, watchCommand } from './commands/grade/command.ts'
@@ -55,7 +54,6 @@ export const commands = [
   withHandler(resetCommand, () => import('./commands/reset/run.ts')),
   withHandler(replayCommand, () => import('./commands/replay/run.ts')),
   withHandler(fuzzCommand, () => import('./commands/fuzz/run.ts')),
-  withHandler(exploreCommand, () => import('./commands/explore/run.ts')),
   withHandler(playCommand, () => import('./commands/play/run.ts')),
   withHandler(repairCommand, () => import('./commands/repair/run.ts')),
   withHandler(fanoutCommand, () => import('./commands/fanout/run.ts')),
@@ -70,6 +68,9 @@ export const commands = [
   extras.doctor ?? withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
   withHandler(completionCommand, () => import('./commands/completion/run.ts')),
 ]
+
+/** What to use instead of each command that an earlier release had. */
+export const removedCommands = new Map([['explore', 'For a longer search, run `npx workbench fuzz`.']])
 
 export const devCommands = [
   withHandler(devCheckCommand, () => import('./commands/dev-check/run.ts')),

@@ -15,12 +15,6 @@ it('a run that is too heavy is an error in JUnit, and its replay exits with 3', 
   expect((await runWorkbench('replay 1.1-line-of-5-s1001 --file node.js', { cwd })).code).toBe(3)
 })
 
-it("explore doesn't call a schedule that hit a limit a counterexample", async () => {
-  const cwd = createTempDir({ 'node.js': growingFlood.replace('100_000', '2_000_000') })
-  const { code, stdout } = await runWorkbench('explore 1.1 --file node.js --json', { cwd })
-  expect([code, JSON.parse(stdout)]).toMatchObject([3, { end: 'inconclusive', found: null }])
-})
-
 it('a pipe gets progress on stderr only while a long grading lasts', async () => {
   const { context, output } = createCapturingContext('.', {}, () => {})
   const onEvent = await showProgress({ ...context, stderrIsTty: false, now: () => Date.now() })

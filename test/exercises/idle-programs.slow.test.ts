@@ -39,9 +39,7 @@ const localChecks: { [task: string]: string[] } = {
 
 /** Runs each scenario once. */
 function grade(grader: Grader, main: ProgramMain) {
-  const runs = grader.scenarios
-    .filter(({ seeds }) => seeds !== 0)
-    .map((scenario) => ({ scenario, plan: buildSeededPlan(scenario, 1001) }))
+  const runs = grader.scenarios.map((scenario) => ({ scenario, plan: buildSeededPlan(scenario, 1001) }))
   let tally = createTally(grader, runs)
   for (const { plan } of runs) tally = addRun(tally, evaluateRun(grader, runPlan(main, plan)))
   return listCheckResults({ tally, failure: selectFailure(tally) }, '')

@@ -33,15 +33,12 @@ function listRequests(grader: Grader): Body[] {
     ),
     createPlaygroundPlan(grader, { seed: 1 }),
   ]
-  return [
-    ...(grader.schedules?.requests ?? []),
-    ...plans.flatMap(({ topology, operations, polls = [], observe }) => [
-      ...(topology ? [{ type: 'topology' }] : []),
-      ...operations.map(({ body }) => body),
-      ...polls.flatMap(({ rounds }) => rounds.flat()),
-      ...(observe ? [observe.request] : []),
-    ]),
-  ]
+  return plans.flatMap(({ topology, operations, polls = [], observe }) => [
+    ...(topology ? [{ type: 'topology' }] : []),
+    ...operations.map(({ body }) => body),
+    ...polls.flatMap(({ rounds }) => rounds.flat()),
+    ...(observe ? [observe.request] : []),
+  ])
 }
 
 // Maelstrom's Go library exits on a message type that has no handler.

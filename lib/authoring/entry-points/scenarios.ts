@@ -2,7 +2,7 @@
 
 export type { ReplySchemas } from '../../rules/checks/requests/replies.ts'
 export type { ScriptedRequest } from '../../rules/checks/requests/script.ts'
-export type { CoverageGoal, Scenario, ScheduleSpace } from '../../rules/grader/grader.ts'
+export type { CoverageGoal, Scenario } from '../../rules/grader/grader.ts'
 export {
   broadcastContract,
   broadcastDefaults,

@@ -35,7 +35,7 @@ export async function runAndConfirmEach(
   const { getRunLimit = () => plans.length, abandonment } = options
   const { selectChecks = () => subject.grader, isNewFailure = hasFailed } = options
   const mayBeUnfair = (evaluation: RunEvaluation) =>
-    !isHandWritten(subject, evaluation.run.plan) && isNewFailure(evaluation)
+    isGeneratedPlan(subject.grader, evaluation.run.plan) && isNewFailure(evaluation)
   // A runner that can't repeat a run must confirm its own failures.
   const canRerun = subject.execution?.isRepeatable ?? true
   const needsConfirmation = (evaluation: RunEvaluation) =>
@@ -82,8 +82,4 @@ export async function runAndConfirm(subject: Subject, plan: Plan): Promise<RunEv
     if (outcome.kind === 'judged') evaluation = outcome.evaluation
   })
   return evaluation
-}
-
-function isHandWritten({ grader }: Subject, plan: Plan): boolean {
-  return !isGeneratedPlan(grader, plan) && plan.scenario !== grader.schedules?.scenario
 }

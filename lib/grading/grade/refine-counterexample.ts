@@ -6,7 +6,6 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import { buildFailedResult, type FailedCheck, type FailingRun } from '../evaluate/evaluate.ts'
 import { bundleSolution } from '../evaluate/fairness.ts'
 import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'
-import { addScheduleSteps } from '../explore/describe-schedule.ts'
 import { addCounterfactual } from '../shrink/counterfactuals.ts'
 import { findCrashFailure } from '../shrink/crash-failure.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
@@ -53,15 +52,13 @@ export async function addDataDiagnosis(job: GradingJob, judgment: Judgment): Pro
   return { ...judgment, dataDiagnosis: await diagnoseData(options, judgment) }
 }
 
-/** Adds the model checker's choices. If no known mistake explains the failure, marks the one message or fault that decides it. */
+/** If no known mistake explains the failure, marks the one message or fault that decides it. */
 export function explainCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { grader, sandbox, shrinkSignal: signal } = job
   return replaceCounterexample(job, judgment, async (failure, program) => {
-    const isFromSearch = failure.failingRun.run.plan.scenario === grader.schedules?.scenario
-    const failingRun = isFromSearch ? addScheduleSteps(failure.failingRun) : failure.failingRun
     return (judgment.dataDiagnosis ?? diagnoseSelection(judgment))
-      ? failingRun
-      : addCounterfactual({ ...failure, failingRun, grader, sandbox, program, signal })
+      ? failure.failingRun
+      : addCounterfactual({ ...failure, grader, sandbox, program, signal })
   })
 }
 

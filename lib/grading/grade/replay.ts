@@ -1,15 +1,11 @@
 import { UserError } from '../../common/user-error.ts'
 import type { RunId } from '../../report/run-id.ts'
-import { selectExecution } from '../../rules/grader/execution.ts'
 import { buildSeededPlan, planRuns } from '../../rules/grader/planned-runs.ts'
 import { toGradingSeed } from '../../rules/scenarios/run-seeds.ts'
-import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { findMistake } from '../evaluate/diagnose.ts'
 import { restrictGraderToPlan } from '../evaluate/fairness.ts'
 import { getCheckTally } from '../evaluate/tally.ts'
-import { canSearch, exploreSchedules, isExplorable } from '../explore/explore.ts'
-import { seedToSearchSize } from '../explore/schedule-plan.ts'
 import { confirmDiagnosis } from './confirm-diagnosis.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { reportJudgment, shrinkJudgment } from './report-judgment.ts'
@@ -31,14 +27,13 @@ export async function replay(
   const scenario = grader.scenarios.find((candidate) => candidate.name === name)
   if (scenario === undefined) throw new UserError('unknown-scenario', formatUnknownScenario(options, name))
   if (star !== undefined) requireStar(options, star)
-  const plan = savedPlan ?? (await searchAgain(options, name, seed)) ?? buildSeededPlan(scenario, seed)
+  const plan = savedPlan ?? buildSeededPlan(scenario, seed)
   const job = await buildJob({ ...options, grader: await restrictGraderToPlan(options, plan) }, [
     { scenario, plan },
   ])
   const judged = selectLead(await decideVerdict(job, await runScenarios(job)), plan, star)
   const hasPassed = judged.verdict.verdict === 'passed'
-  const canRebuild = plan.shrunkFrom !== undefined && name !== grader.schedules?.scenario
-  const original = canRebuild ? { scenario, plan: buildSeededPlan(scenario, seed) } : undefined
+  const original = plan.shrunkFrom ? { scenario, plan: buildSeededPlan(scenario, seed) } : undefined
   const singleRun = { grader, original }
   if ((shrunk || (star !== undefined && hasPassed)) && plan.shrunkFrom === undefined) {
     const built = { ...options, bundled: job.bundled }
@@ -91,23 +86,6 @@ function requireStar({ task, grader }: GradeOptions, star: string): void {
       'unknown-star',
       `Task ${task.number} has no star "${star}". It has ${ids.join(', ') || 'none'}.`,
     )
-}
-
-/** A model checker counterexample can't be rebuilt from its seed, so repeat the search. */
-async function searchAgain(options: GradeOptions, scenario: string, seed: number): Promise<Plan | undefined> {
-  const { task, grader, file, sandbox } = options
-  if (!isExplorable(grader) || !canSearch(sandbox) || grader.schedules.scenario !== scenario) return undefined
-  const bundled = options.bundled ?? (await bundleProgram(file))
-  if (bundled.kind === 'build-error') return undefined
-  const size = seedToSearchSize(seed)
-  const result = await exploreSchedules({
-    task,
-    grader: selectExecution(bundled).adaptGrader(grader),
-    program: bundled.bundle,
-    sandbox,
-    size,
-  })
-  return result.kind === 'counterexample' ? result.evaluation.run.trace.plan : undefined
 }
 
 function formatUnknownScenario({ task, grader }: GradeOptions, name: string): string {

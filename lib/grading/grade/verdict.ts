@@ -57,7 +57,6 @@ function isFullyChecked(
 ): boolean {
   const finishedEveryRun = scenarios.length + unfairPlans.length >= runs.length && unfinished.length === 0
   const ranEveryScenario = grader.scenarios
-    .filter(({ seeds }) => seeds !== 0)
     .filter(({ limit }) => limit === undefined || execution.canReach(limit.quantity))
     .every(({ name }) => scenarios.includes(name))
   const skippedCheck = checks.some(

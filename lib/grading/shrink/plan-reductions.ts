@@ -9,9 +9,8 @@ const faultReduction: PlanReduction = {
   count: (plan) => plan.faults.length,
   keep(plan, isKept) {
     const faults = plan.faults.filter((_, part) => isKept(part))
-    // In a model checker's plan, `faultFreeAt` also covers the scripted message faults.
-    if (plan.faultFreeAt === undefined || plan.deliveryDelays !== undefined) return [{ ...plan, faults }]
-    // Otherwise, the deadline in the report would count from a fault that the run no longer has.
+    if (plan.faultFreeAt === undefined) return [{ ...plan, faults }]
+    // The deadline in the report must not count from a fault that the run no longer has.
     const removedMs = getLastFaultTime(plan.faults) - getLastFaultTime(faults)
     return [{ ...plan, faults, faultFreeAt: Math.max(0, plan.faultFreeAt - removedMs) }]
   },

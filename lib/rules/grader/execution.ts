@@ -22,7 +22,7 @@ export type Execution = Readonly<{
   /** Limit runs take too long in Go, and long values aren't integers. */
   canReach(quantity: Quantity): boolean
   /** Applying either twice changes nothing. */
-  adaptGrader<Adapted extends Grader>(grader: Adapted): Adapted
+  adaptGrader(grader: Grader): Grader
   adaptPlan(plan: Plan): Plan
 }>
 

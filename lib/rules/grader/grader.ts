@@ -1,5 +1,4 @@
 import type { Amount } from '../../course/track/limits.ts'
-import type { NetworkModel } from '../../simulator/model-checker/schedule.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
@@ -10,7 +9,6 @@ import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import type { CheckSubject } from '../checks/subjects.ts'
 import type { Mistake } from '../mistakes/mistake.ts'
-import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
 import type { LimitRuns } from '../scenarios/limit-runs.ts'
 import type { ScenarioRun } from '../scenarios/run-seeds.ts'
@@ -48,7 +46,6 @@ export type Grader = {
   challenges?: Challenge[]
   /** Earlier tasks' challenges that this task's design withstands. The debrief replays the learner's attack on one. */
   answers?: { task: string; slug: string }[]
-  schedules?: ScheduleSpace
   playground?: PlaygroundSpec
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string
@@ -96,26 +93,6 @@ export type RequestDefaultsContext = {
 
 /** Push gossip of one value in synchronous rounds. `loss` is the probability that a message is dropped. */
 export type PlainGossip = { nodes: number; fanout: number; loss: number }
-
-/** The network model and client requests that the model checker explores. */
-export type ScheduleSpace = {
-  /** The scenario that counterexamples are reported under. It has zero seeds, because the search generates its plans. */
-  scenario: string
-  network: NetworkModel
-  /** A search with n values sends the first n requests, each to any node at any time. */
-  requests: Body[]
-  /** Keeps the requests in order. Use it if they are interchangeable or depend on each other. */
-  inOrder?: boolean
-  /** Set if the task's checks count messages. */
-  countsMessages?: boolean
-  /** How many messages per link the search branches on. */
-  maxMessagesPerLink: number
-  /** Builds a plan that is fault-free after `faultFreeAt` and long enough for every check. */
-  plan(nodes: string[], requests: ClientRequest[], faultFreeAt: number): PlanDraft
-  /** How long the cluster has to converge after the last fault. */
-  settleMs: number
-  replyWithinMs: number
-}
 
 export type Scenario = {
   /** Short and unique within the task, such as "ring-of-6"; part of a replay id. */

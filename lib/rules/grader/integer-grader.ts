@@ -1,11 +1,11 @@
 import { capitalize } from '../../common/format.ts'
-import { hasValueFields, toIntegerPlan, toIntegerRequest } from '../../simulator/trace/integer-values.ts'
+import { hasValueFields, toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import { holds } from '../checks/finding.ts'
 import type { Check, Grader } from './grader.ts'
 
-/** Makes every scenario and schedule search use integer values. Applying it twice changes nothing. */
-export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapted {
-  const { contract, scenarios, checks, schedules } = grader
+/** Makes every scenario use integer values. Applying it twice changes nothing. */
+export function toIntegerGrader(grader: Grader): Grader {
+  const { contract, scenarios, checks } = grader
   if (!hasValueFields(contract)) return grader
   return {
     ...grader,
@@ -18,14 +18,7 @@ export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapte
     checks: checks.map((check) =>
       check.modes.includes('long-strings') ? { ...check, evaluate: () => holds } : check,
     ),
-    ...(schedules && {
-      schedules: {
-        ...schedules,
-        requests: schedules.requests.map((request) => toIntegerRequest(contract, request)),
-        plan: (nodes, requests, faultFreeAt) => toIntegerPlan(schedules.plan(nodes, requests, faultFreeAt)),
-      },
-    }),
-  } satisfies Grader
+  }
 }
 
 /** Why a check doesn't apply to this kind of program. It's reported as skipped, unless it's the only one that fails. */

@@ -6,7 +6,7 @@ import type { Check, Grader } from './grader.ts'
  * with its trace, so every view of the run has these, and `teachesTopology`, without loading the grader.
  */
 export function addReplicaRules(grader: Grader): Grader {
-  const { checks, scenarios, schedules, problem, example, teachesTopology } = grader
+  const { checks, scenarios, problem, example, teachesTopology } = grader
   const annotate = (plan: PlanDraft, expects: ReplicaRules, replicas = grader.replicas): PlanDraft => ({
     ...plan,
     ...(plan.observe && replicas && { replicas, expects }),
@@ -32,9 +32,6 @@ export function addReplicaRules(grader: Grader): Grader {
       },
     }),
     ...(example && { example: { ...example, plan: () => annotate(example.plan(), example.expects ?? {}) } }),
-    ...(schedules && {
-      schedules: { ...schedules, plan: (...args) => addRules(schedules.scenario, schedules.plan(...args)) },
-    }),
   }
 }
 

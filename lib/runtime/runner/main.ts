@@ -8,7 +8,6 @@ import { freezeBuiltIns } from './built-ins.ts'
 import { watchPromiseLoops } from './promise-loops.ts'
 import { RealmPool } from './realm-pool.ts'
 import { RealmProgram } from './realm-program.ts'
-import { ScheduleSearch } from './schedule-search.ts'
 import { type RunPlanCommand, StreamingRecorder, sendToParent } from './streaming-recorder.ts'
 
 // Entry point of the runner process, which executes learners' programs. It exchanges JSON lines with its parent over
@@ -38,10 +37,6 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
       break
     case 'extend':
       await extendRun(command.extension)
-      break
-    case 'search':
-      closeOpenRun({ reusable: true })
-      await runSearch(command)
       break
   }
 }
@@ -143,16 +138,6 @@ async function runOnce(program: RealmProgram, command: RunPlanCommand): Promise<
   // Node.js reports unhandled rejections only after the stack unwinds.
   await nextTurn()
   return end
-}
-
-async function runSearch({ config }: RunnerCommand & { kind: 'search' }): Promise<void> {
-  const search = new ScheduleSearch(code, settings, realms, config, () => performance.now())
-  program = search.program
-  rejection = undefined
-  const stats = search.run()
-  await nextTurn()
-  sendToParent({ kind: 'searched', stats, ...(rejection === undefined ? {} : { rejection }) })
-  program.release({ reusable: rejection === undefined && !program.hasModifiedRealm })
 }
 
 /** Handles commands one at a time, in order. */

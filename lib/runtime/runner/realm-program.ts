@@ -172,16 +172,6 @@ export class RealmProgram implements NodeProgram {
     else for (const realm of realms) realm.reset()
   }
 
-  /** Call when one incarnation ends while the run continues. */
-  releaseNode(node: string): void {
-    if (this.#isShared) return
-    const [ended] = this.#inUse.splice(
-      this.#inUse.findIndex((entry) => entry.node === node),
-      1,
-    )
-    if (ended !== undefined && this.#pool.isPristine(ended.realm)) this.#pool.release([ended.realm])
-  }
-
   create(host: NodeHost): ProgramInstance {
     const realm = this.#acquireRealm(host.id)
     const instance = realm.boot(

@@ -1,6 +1,4 @@
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
-import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
-import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { ProbedCall } from '../program/probe-api.ts'
@@ -19,7 +17,7 @@ export type ProgramSettings = {
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
   | ({ kind: 'program'; code: string } & ProgramSettings)
-  /** With `isLive`, a run that finishes stays open until the next run or search, so that `extend` can continue it. */
+  /** With `isLive`, a run that finishes stays open until the next run, so that `extend` can continue it. */
   | {
       kind: 'run'
       plan: Plan
@@ -34,7 +32,6 @@ export type RunnerCommand =
       checkpointWork?: number | undefined
     }
   | { kind: 'extend'; extension: PlanExtension }
-  | { kind: 'search'; config: SearchConfig }
 
 /** Answers have their own pipe, which the runner can read in the middle of a run. */
 export const answerFd = 3
@@ -71,10 +68,6 @@ export type RunnerMessage =
   | { kind: 'end'; end: RunEnd }
   /** `isOverBufferLimit` also counts buffers that haven't been garbage collected yet. */
   | { kind: 'done'; isOverBufferLimit: boolean; rejection?: UnhandledRejection }
-  /** Sent about every 100 ms during a search. */
-  | { kind: 'search-progress'; runs: number; histories: number }
-  | { kind: 'candidate'; candidate: CandidateSchedule }
-  | { kind: 'searched'; stats: SearchStats; rejection?: UnhandledRejection }
   | { kind: 'internal-error'; detail: string }
 
 /** One call into the program. `during` names the handler or timer, and `at` is in simulated ms. */

@@ -151,9 +151,6 @@ export class OutputReader {
         return { kind: 'runner-failed', detail: message.detail.slice(0, 2000) }
       case 'ready':
       case 'heartbeat':
-      case 'search-progress':
-      case 'candidate':
-      case 'searched':
         return undefined
       default:
         return {

@@ -14,15 +14,14 @@ import { Reaper } from './reaper.ts'
 import { type BatchOptions, runInOrder } from './run-in-order.ts'
 import { type RunListeners, runOnce, runWithRetry } from './run-with-retry.ts'
 import { RunnerProcess } from './runner-process.ts'
-import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
 
 export type SandboxRunOptions = BatchOptions & Omit<RunListeners, 'checkpoints' | 'isUnwanted'>
 
 /** Light runs stay below this, and don't pay for decoding. */
 const compressAfterBytes = 100_000
 
-/** Real-time runners don't support `search` or `record`. */
-export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search' | 'record'>>
+/** Real-time runners don't support `record`. */
+export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'record'>>
 
 /**
  * A pool of processes that run learners' programs. They start eagerly, in parallel with bundling. The sandbox contains
@@ -49,7 +48,7 @@ export class Sandbox {
 
   /**
    * Returns a runner whose calls all take priority over those of later reservations. Once `signal` aborts, they reject, so
-   * canceled work can't pass for finished. The processes stay warm, except one that is searching or doesn't stop in time.
+   * canceled work can't pass for finished. The processes stay warm, except one that doesn't stop in time.
    */
   reserve(signal?: AbortSignal, { isUrgent = false } = {}): Required<ProgramRunner> {
     // Urgent runs go ahead of those that are already waiting.
@@ -64,10 +63,6 @@ export class Sandbox {
     }
     return {
       run: (...args) => unlessCanceled(() => this.#run(priority, signal, ...args)),
-      search: (bundle, options) => {
-        const either = AbortSignal.any([signal, options.signal].filter((other) => other !== undefined))
-        return unlessCanceled(() => this.search(bundle, { ...options, signal: either }))
-      },
       record: (...args) => unlessCanceled(() => this.record(...args)),
     }
   }
@@ -116,19 +111,6 @@ export class Sandbox {
       bundle,
       (watch) => (watch ? undefined : this.#idle.pop()) ?? this.#createRunner(watch),
     )
-  }
-
-  /** Model-checks a program in a dedicated runner. */
-  async search(bundle: Bundle, options: RunnerSearchOptions): Promise<RunnerSearchResult> {
-    const runner = this.#idle.pop() ?? this.#createRunner()
-    runner.load(bundle.code)
-    const result = await searchInRunner(runner, options).catch((error: unknown) => {
-      throw this.#closed ? new Error(closedMessage) : error
-    })
-    if (this.#closed) throw new Error(closedMessage)
-    if (result.kind === 'searched') this.#idle.push(runner)
-    else runner.kill()
-    return result
   }
 
   /** Runs instrumented code once, ahead of all queued runs. See `recordCode`. */

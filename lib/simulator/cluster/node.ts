@@ -9,7 +9,7 @@ import { type Micros, toMicros, toMs } from './event-queue.ts'
 import { StateObserver } from './observer.ts'
 import type { NodeHost, NodeProgram, ProgramInstance, UncaughtError } from './program.ts'
 
-/** The interface through which a node reaches the simulator or the model checker. */
+/** The interface through which a node reaches the simulator. */
 export type SimContext = {
   plan: Plan
   program: NodeProgram

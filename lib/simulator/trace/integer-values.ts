@@ -48,7 +48,7 @@ export function mapRequestValues(contract: Contract, request: Body, map: (value:
   return { ...request, ...Object.fromEntries(fields) }
 }
 
-export const toIntegerRequest = (contract: Contract, request: Body) =>
+const toIntegerRequest = (contract: Contract, request: Body) =>
   mapRequestValues(contract, request, toIntegerValue)
 
 /** Limits a plan to the values that Maelstrom's broadcast and g-set workloads send: non-negative integers. */

@@ -44,7 +44,7 @@ export type Plan = {
    * after each delay, so an empty array drops the message.
    */
   deliveryDelays?: { [message: string]: number[] }
-  /** When a generated or model-checked run stops injecting faults. Convergence deadlines start no earlier than this. */
+  /** When a generated run stops injecting faults. Convergence deadlines start no earlier than this. */
   faultFreeAt?: number
   /** Replaces the Unix time at which the run starts. Generated runs vary it, and shrinking lowers it to shorten timestamps. */
   epochMs?: number

@@ -2,8 +2,6 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { maxRecordedEvents } from '../../../lib/analysis/explain/explain.ts'
 import { listPrograms } from '../../../lib/course/track/solutions.ts'
-import { isExplorable } from '../../../lib/grading/explore/explore.ts'
-import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
@@ -19,7 +17,7 @@ const harness = await setUpHarness()
 
 /** The commands that explain each mistake of the sample. Set ALL_PROGRAMS=1 to test every mistake. */
 const sample: Record<string, string[]> = {
-  '1.5 fire-and-forget.ts': ['grade', 'replay', 'fuzz', 'explore'],
+  '1.5 fire-and-forget.ts': ['grade', 'replay', 'fuzz'],
   '2.4 always-full-state.ts': ['grade', 'replay'],
   '3.1 chain-overlay.ts': ['grade', 'replay'],
   '3.3 gossips-along-tree.ts': ['grade', 'replay', 'fuzz'],
@@ -41,14 +39,10 @@ async function runCommands(number: string, file: string): Promise<Record<string,
   const graded = await grade(options)
   const plan = graded.featuredRun?.plan
   const id = plan && { task: number, scenario: plan.scenario, seed: plan.seed, shrunk: !!plan.shrunkFrom }
-  const size = { nodes: 2, values: 1, faults: 1 }
   return {
     grade: graded,
     replay: id && (await replay(options, id, plan)),
     fuzz: getGeneratedScenarios(grader).length > 0 ? (await fuzz(options, { runs: 8 })).failure : undefined,
-    explore: isExplorable(grader)
-      ? (await exploreProgram({ ...options, grader }, size, () => {})).gradeResult
-      : undefined,
   }
 }
 

@@ -1,8 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
-import { isExplorable } from '../../../lib/grading/explore/explore.ts'
-import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { formatExerciseCommand } from '../../../lib/render/wording/commands.ts'
@@ -91,14 +89,6 @@ describe('a node that accepts only integers', () => {
     const options = await createOptions('2.5', 'on.gossip_stats = (body, reply) => reply()')
     const { failure } = await fuzz({ ...options, shrinkSignal: AbortSignal.abort() }, { runs: 1 })
     expect(failure?.report.verdict).toBe('violated')
-  })
-
-  it('gets integers from the model checker', async () => {
-    const { grader, ...options } = await createOptions('1.1', '')
-    if (!isExplorable(grader)) throw new Error('Task 1.1 must be explorable')
-    const result = await exploreProgram({ ...options, grader }, { nodes: 2, values: 2 }, () => {})
-    expect(result.exploration?.finished).not.toHaveLength(0)
-    expect(result.gradeResult).toBeUndefined()
   })
 })
 

@@ -34,7 +34,7 @@ function read(text: string) {
 
 it.each(allTasks(loadTrack()))('every graded plan of task $number survives a round trip', async (task) => {
   const grader = await loadGrader(findPackageRoot(), task)
-  for (const scenario of grader.scenarios.filter(({ seeds = 1 }) => seeds > 0)) {
+  for (const scenario of grader.scenarios) {
     const contents = { task: task.number, plan: buildSeededPlan(scenario, 1001) }
     // Programs can observe the order of keys, so compare the JSON.
     expect(JSON.stringify(await read(serializePlanFile(contents)))).toBe(JSON.stringify(contents))

@@ -34,7 +34,7 @@ function addFaults(plan: Plan): Plan {
 async function hashTraces(runners: number): Promise<string> {
   // One run per scenario.
   const plans = planRuns(grader, 1)
-    .slice(0, grader.scenarios.filter((scenario) => scenario.seeds !== 0).length)
+    .slice(0, grader.scenarios.length)
     .map(({ plan: { shape: _, ...plan } }) => plan)
   const bundle = await bundleOrThrow(program)
   const sandbox = openSandbox(runners)

@@ -81,7 +81,6 @@ export class SandboxHarness {
     writeFileSync(file, program)
     let exit: RunEnd | undefined
     const sandbox: ProgramRunner = {
-      search: (...args) => this.sandbox.search(...args),
       run: (bundle, plans, onTrace, options) => {
         const captureExit = (trace: Trace, index: number) => {
           if (trace.end.kind !== 'finished') exit ??= trace.end

@@ -15,7 +15,6 @@ import {
   trafficStopsAfterLastRequest,
 } from '../../../shared/checks.ts'
 import { original } from '../../../shared/original.ts'
-import { floodSchedules as schedules } from '../../../shared/schedules.ts'
 import { challenges } from './challenges.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -58,6 +57,5 @@ export default defineGrader({
   example,
   debrief,
   challenges,
-  schedules,
   playground: { topology: lineTopology },
 })

@@ -28,7 +28,6 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { floodSchedules, searchScenario } from '../../../shared/schedules.ts'
 
 /** The cap stops message storms. The largest correct flood takes 1,200 messages, echoes included. */
 const plan = definePlans({ ...broadcastDefaults, caps: { messages: 20_000 } })
@@ -136,7 +135,6 @@ export const scenarios: Scenario[] = [
       return plan({ topology: drawTopology(rng, nodes.length), requests, settleMs: estimateFloodMs(swarm) })
     },
   }),
-  searchScenario(floodSchedules),
 ]
 
 export const limitRuns = createLimitRuns({

@@ -10,7 +10,6 @@ import {
   sendsOnlyToNeighbors,
 } from '../../../shared/checks.ts'
 import { original } from '../../../shared/original.ts'
-import { floodSchedules as schedules } from '../../../shared/schedules.ts'
 import { challenges } from './challenges.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -61,5 +60,4 @@ export default defineGrader({
   example,
   debrief,
   challenges,
-  schedules,
 })

@@ -25,7 +25,6 @@ import {
   sortByTime,
   toBroadcastSetup,
 } from '../../../shared/generated-broadcasts.ts'
-import { floodSchedules, searchScenario } from '../../../shared/schedules.ts'
 
 /**
  * The cap stops message storms: flooding every value through the full mesh takes 7,200 messages. A run ends 5.1 s after
@@ -90,7 +89,6 @@ export const scenarios: Scenario[] = [
       return plan({ topology: drawTopology(rng, nodes.length), requests, settleMs: estimateFloodMs(swarm) })
     },
   }),
-  searchScenario(floodSchedules),
 ]
 
 export const limitRuns = createLimitRuns({

@@ -110,8 +110,7 @@ function findQuietIntervals(run: Run) {
  * write aren't retries, but resending older values on every write is.
  */
 export function findRetryBursts(run: Run, forwards: SentMessage[]) {
-  // The model checker shifts messages by microseconds. Narrow the window to compensate.
-  const windowMs = run.plan.deliveryDelays === undefined ? 1000 : 999.5
+  const windowMs = 1000
   const writes = findWrites(run, workload)
   const written = new Set(writes.keys())
   const blocked = forwards.filter(({ event }) => run.partitionAt(event.at, event))

@@ -22,7 +22,7 @@ import {
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 const convergesInTime = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
@@ -75,6 +75,5 @@ export default defineGrader({
   example,
   debrief,
   challenges,
-  schedules,
   playground: { topology: lineTopology },
 })

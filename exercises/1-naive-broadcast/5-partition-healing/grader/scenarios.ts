@@ -20,15 +20,13 @@ import {
   readRequest,
   ringTopology,
   type Scenario,
-  type ScheduleSpace,
   standardRuns,
   toShuffled,
 } from '#scenarios'
 import type { Topology } from '#trace'
 import { toBroadcastSetup } from '../../../shared/generated-broadcasts.ts'
 import { midExchangeBroadcasts } from '../../../shared/scenarios.ts'
-import { broadcastSchedules, searchScenario } from '../../../shared/schedules.ts'
-import { healWithinMs, replyWithinMs } from './checks.ts'
+import { healWithinMs } from './checks.ts'
 
 const plan = definePlans(broadcastDefaults)
 
@@ -119,17 +117,6 @@ const divergenceGoal: CoverageGoal = {
       })
     return new Set(staleGroups).size > 1
   },
-}
-
-export const schedules: ScheduleSpace = {
-  ...broadcastSchedules(lineTopology, healWithinMs),
-  network: {
-    latencyMs: 10,
-    canDrop: true,
-    partition: { durationMs: 10_000, oneWay: true, countsRetries: true },
-  },
-  maxMessagesPerLink: 2,
-  replyWithinMs,
 }
 
 /** Three connected hubs, each with a share of the other nodes. No path is longer than three hops. */
@@ -230,8 +217,6 @@ export const scenarios: Scenario[] = [
       })
     },
   }),
-  // This adds no run. It names the counterexamples of `explore`.
-  searchScenario(schedules),
 ]
 
 /** A grading also has a run named `limit-<quantity>` for each of task.json's `limits`, except `nodes`, which `lossy-grid` reaches. */

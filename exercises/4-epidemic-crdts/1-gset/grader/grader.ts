@@ -11,7 +11,7 @@ import { contract, laws, neverShrinks, replySchemas, workload } from './checks.t
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
 const obeysLaws = (run: Run) => checkMergeLaws(run, laws)
@@ -58,5 +58,4 @@ export default defineGrader({
   problem,
   example,
   debrief,
-  schedules,
 })

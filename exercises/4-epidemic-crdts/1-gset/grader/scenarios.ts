@@ -20,7 +20,6 @@ import {
 } from '#scenarios'
 import type { Body, Value } from '#trace'
 import { divergenceGoal, lossyNetwork, messageLossGoal } from '../../../shared/scenarios.ts'
-import { replicaSchedules, searchScenario, staleAckScenario } from '../../../shared/schedules.ts'
 import {
   addRequest as add,
   afterDeadline,
@@ -28,6 +27,7 @@ import {
   inEveryOrder,
   readAfterEach,
 } from '../../../shared/sets.ts'
+import { staleAckScenario } from '../../../shared/stale-ack.ts'
 import { contract } from './checks.ts'
 
 const plan = definePlans({ ...replicaDefaults, contract })
@@ -77,8 +77,6 @@ function drawWrites(rng: Rng, values: Value[], from: number, to: number, targets
   }
   return requests
 }
-
-export const schedules = replicaSchedules(contract, [add(7), merge(['b', 'b']), add('c'), merge([8])])
 
 export const scenarios: Scenario[] = [
   { name: 'script', title: 'One node and one client.', plan: () => plan(readAfterEach(script)) },
@@ -152,14 +150,13 @@ export const scenarios: Scenario[] = [
   ...twoReplicaScenarios('set', ({ nodes, writes }) =>
     plan({ nodes, requests: writes.map(({ at, node, value }) => ({ at, node, body: add(value) })) }),
   ),
-  staleAckScenario(schedules, add),
+  staleAckScenario(contract, add),
   ...generatedSetScenarios({
     valueDeadlineMs: convergeWithinMs,
     contract,
     canRemove: false,
     buildMerge: merge,
   }),
-  searchScenario(schedules),
 ]
 
 export const limitRuns = createSetLimitRuns(plan, { canRemove: false })

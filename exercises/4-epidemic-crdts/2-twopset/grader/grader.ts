@@ -22,7 +22,7 @@ import {
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 const withoutGossip = ['script', 'permutations', 'random-histories']
 
@@ -83,6 +83,5 @@ export default defineGrader({
   example,
   debrief,
   challenges,
-  schedules,
   playground: { defaults: { merge: () => ({ remove_set: [] }) } },
 })

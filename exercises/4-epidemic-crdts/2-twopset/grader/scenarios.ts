@@ -21,7 +21,6 @@ import {
 } from '#scenarios'
 import { findRemovals } from '#sets'
 import { type Body, isAcknowledged, type Value } from '#trace'
-import { replicaSchedules, searchScenario, staleAckScenario } from '../../../shared/schedules.ts'
 import {
   addRequest as add,
   afterDeadline,
@@ -31,6 +30,7 @@ import {
   removeRequest as remove,
   toSetRequests,
 } from '../../../shared/sets.ts'
+import { staleAckScenario } from '../../../shared/stale-ack.ts'
 import { contract, workload } from './checks.ts'
 
 export const plan = definePlans({ ...replicaDefaults, contract })
@@ -116,9 +116,6 @@ const partitionedRemoveGoal: CoverageGoal = {
       ),
     ),
 }
-
-/** Uses a single element, because updates to different elements don't conflict. */
-export const schedules = replicaSchedules(contract, [add('x'), remove('x'), add('x'), remove('x')])
 
 export const scenarios: Scenario[] = [
   { name: 'script', title: 'One node and one client.', plan: () => plan(readAfterEach(script)) },
@@ -212,14 +209,13 @@ export const scenarios: Scenario[] = [
       return plan({ nodes: ['n1', 'n2'], requests })
     },
   },
-  staleAckScenario(schedules, add),
+  staleAckScenario(contract, add),
   ...generatedSetScenarios({
     valueDeadlineMs: convergeWithinMs,
     contract,
     canRemove: true,
     buildMerge: merge,
   }),
-  searchScenario(schedules),
 ]
 
 export const limitRuns = createSetLimitRuns(plan, { canRemove: true })

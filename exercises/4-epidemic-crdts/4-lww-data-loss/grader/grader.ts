@@ -27,7 +27,7 @@ import {
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 const lwwScenarios = scenarios.map(({ name }) => name).filter((name) => name.endsWith('-lww'))
 const inVvMode = { except: lwwScenarios }
@@ -95,7 +95,6 @@ export default defineGrader({
   problem,
   example,
   debrief,
-  schedules,
   repairPlan: repairContexts,
   playground: { readBeforeWrite: { readType: 'vv_read', field: 'context' } },
 })

@@ -23,7 +23,6 @@ import {
   replicaFaultModel,
   type Scenario,
   type ScenarioRun,
-  type ScheduleSpace,
   type Swarm,
   sampleKeys,
   standardRuns,
@@ -35,7 +34,6 @@ import {
 } from '#scenarios'
 import { type ConflictMode, mergeVectors, type VersionVector } from '#stores'
 import type { Fault, Json } from '#trace'
-import { faultyNetwork, searchScenario, searchScenarioName } from '../../../shared/schedules.ts'
 
 const lingerMs = 100
 
@@ -230,27 +228,6 @@ const planGenerated = (mode: ConflictMode) => (rng: Rng, swarm: Swarm) => {
   return planReadsAfter(workload, Math.max(endsAt, slots.at(-1)?.at ?? 0), observedKeys, swarm.network.faults)
 }
 
-/** In vv mode: two blind writes, one that dominates the first, and one that dominates all three. */
-export const schedules: ScheduleSpace = {
-  scenario: searchScenarioName,
-  network: faultyNetwork,
-  requests: [
-    { type: 'vv_write', key: 'cart', value: 'milk', context: {} },
-    { type: 'vv_write', key: 'cart', value: 'bread', context: {} },
-    { type: 'vv_write', key: 'cart', value: 'oat milk', context: { c1: 1 } },
-    { type: 'vv_write', key: 'cart', value: 'tea', context: { c1: 1, c2: 1, c3: 1 } },
-  ],
-  inOrder: true,
-  maxMessagesPerLink: 2,
-  plan(nodes, requests, faultFreeAt) {
-    const reads = new VersionedWorkload(nodes)
-    for (const node of nodes) reads.read(faultFreeAt + replyWithinMs + convergeWithinMs, node, 'cart')
-    return plan({ ...reads.setup, requests: [...requests, ...reads.operations] })
-  },
-  settleMs: convergeWithinMs,
-  replyWithinMs,
-}
-
 const modes: ConflictMode[] = ['vv', 'lww']
 
 export const scenarios: Scenario[] = [
@@ -307,7 +284,6 @@ export const scenarios: Scenario[] = [
     workload: planGenerated('lww'),
     extraFaults: (_, swarm) => stepHotClock(swarm, clockStepMs.min),
   }),
-  searchScenario(schedules),
 ]
 
 /** Clients on both sides of a partition write to the same empty cart. The clocks are accurate. */

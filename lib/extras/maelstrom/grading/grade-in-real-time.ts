@@ -99,7 +99,7 @@ export async function gradeInRealTime(
       })),
       realTime: {
         scenarios: runCount,
-        of: grader.scenarios.filter(({ seeds, limit }) => seeds !== 0 && !limit).length,
+        of: grader.scenarios.filter(({ limit }) => !limit).length,
         uninjectedFaults: findUninjectedFaults(options.grader, options.seed),
         omitted: findOmittedRuns(options.grader, runs),
       },
@@ -152,7 +152,6 @@ export function findOmittedRuns({ scenarios }: Grader, runs: PlannedRun[]) {
   const limits = new Set<string>()
   let generatedRuns = 0
   for (const { name, title, seeds = 1, limit, faultModel } of scenarios) {
-    if (seeds === 0) continue
     const runCount = runs.filter(({ scenario }) => scenario.name === name).length
     if (limit) limits.add(describeAmount(limit))
     else if (faultModel) generatedRuns += seeds - runCount

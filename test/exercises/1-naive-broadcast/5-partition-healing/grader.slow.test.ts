@@ -13,12 +13,11 @@ import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../sup
 const slowestProgram = createFullStateProgram(1000, { isStaggered: true })
 
 const seeds = [1, 2]
-const clusterScenarios = grader.scenarios.filter(({ seeds }) => seeds !== 0)
 
 testScenarios(
   grader,
   { 'a program that takes one second per hop': slowestProgram },
-  { scenarios: clusterScenarios, seeds },
+  { scenarios: grader.scenarios, seeds },
 )
 
 const harness = await setUpHarness()
@@ -34,7 +33,7 @@ it('allows any retry rate that task 1.3 allows', () => {
 })
 
 // The mid-exchange run is a fixed script, without faults.
-const randomScenarios = clusterScenarios.filter(({ name }) => name !== 'mid-exchange')
+const randomScenarios = grader.scenarios.filter(({ name }) => name !== 'mid-exchange')
 
 it.each(randomScenarios)('$name derives its plan from the seed', ({ name }) => {
   const buildPlan = (seed: number) => ({ ...buildScenarioPlan(grader, name, seed), seed: 0 })
