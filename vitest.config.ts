@@ -17,15 +17,8 @@ const excludedByMode: Record<string, string[]> = { fast: slowTests, slow: ['**/!
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
 const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
 
-/**
- * These tests share a process to reuse the warm runners in test/cli/in-process.ts. Vitest runs a project's smallest file
- * last, so in the library, the repairs would keep one core busy after every other test has ended.
- */
-const harnessTests = [
-  'test/{cli,tui}/**/*.test.{ts,tsx}',
-  'test/extras/*/commands/**/*.test.ts',
-  'test/playground/repair/shipped-repairs.test.ts',
-]
+/** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
+const harnessTests = ['test/{cli,tui}/**/*.test.{ts,tsx}', 'test/extras/*/commands/**/*.test.ts']
 
 /** The library's slow tests get a process each, except those of the tasks, which are many and small. */
 const heavyTests = [

@@ -16,7 +16,6 @@ import { mistakesCommand } from './commands/mistakes/command.ts'
 import { playCommand } from './commands/play/command.ts'
 import { prerequisitesCommand } from './commands/prerequisites/command.ts'
 import { readingCommand } from './commands/reading/command.ts'
-import { repairCommand } from './commands/repair/command.ts'
 import { replayCommand } from './commands/replay/command.ts'
 import { resetCommand } from './commands/reset/command.ts'
 import { showCommand } from './commands/show/command.ts'
@@ -55,7 +54,6 @@ export const commands = [
   withHandler(replayCommand, () => import('./commands/replay/run.ts')),
   withHandler(fuzzCommand, () => import('./commands/fuzz/run.ts')),
   withHandler(playCommand, () => import('./commands/play/run.ts')),
-  withHandler(repairCommand, () => import('./commands/repair/run.ts')),
   withHandler(fanoutCommand, () => import('./commands/fanout/run.ts')),
   withHandler(compareCommand, () => import('./commands/compare/run.ts')),
   withHandler(lwwDemoCommand, () => import('./commands/lww-demo/run.ts')),
@@ -70,7 +68,10 @@ export const commands = [
 ]
 
 /** What to use instead of each command that an earlier release had. */
-export const removedCommands = new Map([['explore', 'For a longer search, run `npx workbench fuzz`.']])
+export const removedCommands = new Map([
+  ['explore', 'For a longer search, run `npx workbench fuzz`.'],
+  ['repair', 'To see bugs and their fixes, run `npx workbench mistakes`.'],
+])
 
 export const devCommands = [
   withHandler(devCheckCommand, () => import('./commands/dev-check/run.ts')),

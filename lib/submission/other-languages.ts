@@ -15,7 +15,7 @@ export type GradedProgram = TaskSubmission & { commandLine?: string[] }
 export type Credit =
   | { kind: 'task-file'; workspace: Workspace }
   | { kind: 'other-language'; workspace: Workspace; program: string }
-  /** JavaScript counts only in the task's file. Other scripts may be experiments, or repaired copies of our programs. */
+  /** JavaScript counts only in the task's file. Other scripts may be experiments, or copies of our programs. */
   | { kind: 'other-script'; workspace: Workspace }
   | { kind: 'shipped' }
   | { kind: 'no-workspace' }

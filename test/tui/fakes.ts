@@ -82,8 +82,6 @@ export function fakeServices(
     editorError: undefined,
     openEditor: async () => false,
     listChallenges: async () => [],
-    openRepair: () => Promise.reject(new Error('This test has no repair.')),
-    checkRepair: () => Promise.reject(new Error('This test has no repair.')),
     playground: {
       load: () => Promise.reject(new Error('This test has no playground.')),
       build: async () => ({ error: { message: 'This test has no program.' } }),

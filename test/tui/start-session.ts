@@ -10,7 +10,6 @@ import { hintsSlot } from '../../lib/tui/screens/hints/state.ts'
 import { lwwSlot } from '../../lib/tui/screens/lww/state.ts'
 import { playSlot } from '../../lib/tui/screens/playground/reduce.ts'
 import { practiceSlot } from '../../lib/tui/screens/practice/state.ts'
-import { repairSlot } from '../../lib/tui/screens/repair/state.ts'
 import { getRun } from '../../lib/tui/screens/run/slot.ts'
 import { stepperSlot } from '../../lib/tui/screens/stepper/state.ts'
 import { studySlot } from '../../lib/tui/screens/study/state.ts'
@@ -76,7 +75,6 @@ export function inspect({ state }: Pick<TuiSession, 'state'>) {
     fanout: fanoutSlot.find(state),
     lww: lwwSlot.find(state),
     challenges: challengesSlot.find(state),
-    repair: repairSlot.find(state),
     screen: getScreen(state).kind,
     run: getRun(state),
     notice: state.notice,

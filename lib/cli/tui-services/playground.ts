@@ -14,12 +14,11 @@ import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { recordAttack } from '../../playground/challenges/explain-attack.ts'
-import { saveAttack, saveRepairAttack } from '../../playground/challenges/saved-attacks.ts'
+import { saveAttack } from '../../playground/challenges/saved-attacks.ts'
 import { createSimulator } from '../../playground/challenges/search.ts'
 import { serializePlanFile } from '../../playground/play/plan-file.ts'
 import { addOpeningWrite } from '../../playground/play/requests.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../../playground/play/setup.ts'
-import { recordRepair } from '../../playground/repair/open-repair.ts'
 import { formatPath } from '../../render/format/text.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { addReplicaModel } from '../../rules/grader/replica-rules.ts'
@@ -87,18 +86,13 @@ export function createPlaygroundServices(
     },
     simulate: (bundle, plan) => createSimulator(getSandbox(), bundle)(plan),
     recordAttack: (bundle, trace) => recordAttack(getSandbox(), bundle, trace),
-    recordWin(task, { spec, program }, plan) {
+    recordWin(task, { spec }, plan) {
       const { slug } = spec
       const id = { task: task.number, slug }
       const at = new Date().toISOString()
-      if (program.kind === 'repair') {
-        saveRepairAttack(workspace, id, plan, at)
-        recordRepair(workspace, { task, spec }, 'broken', at)
-        return
-      }
       saveAttack(workspace, id, plan, at)
       if (!getTaskProgress(readProgress(workspace), task).challenges?.includes(slug))
-        appendEntry(workspace, { kind: 'challenge', ...id, at, isWin: true })
+        appendEntry(workspace, { kind: 'challenge', ...id, at })
     },
     async save({ task, plan, file, isReference }) {
       const path = findUnusedPath(cwd, `play-${task.number}`)

@@ -117,7 +117,7 @@ export function createServices(
     },
     ...createGradingServices(scope),
     ...createStudyServices(scope),
-    ...createChallengeServices(scope),
+    listChallenges: async () => (await import('../../playground/challenges/list.ts')).listChallenges(track),
     playground: createPlaygroundServices(workspace, cwd, getSandbox),
     clock: {
       now,
@@ -227,29 +227,6 @@ function createStudyServices({ context, track, workspace, getSandbox }: ServiceS
       const runner = getSandbox().reserve(signal)
       const { loadEnding } = await import('../programs/load-ending.ts')
       return loadEnding(workspace, runner, { onProgress })
-    },
-  } satisfies Partial<TuiServices>
-}
-
-function createChallengeServices({ context, track, workspace, getSandbox }: ServiceScope) {
-  return {
-    listChallenges: async () => (await import('../../playground/challenges/list.ts')).listChallenges(track),
-    openRepair: async (task, slug, options) =>
-      (await import('../../playground/repair/open-repair.ts')).openRepair(workspace, task, slug, options),
-    async checkRepair(repair, signal, onProgress) {
-      const runner = getSandbox().reserve(signal)
-      const { checkRepair, judgeRepair } = await import('../../playground/repair/check-repair.ts')
-      const { recordRepair } = await import('../../playground/repair/open-repair.ts')
-      const result = await checkRepair(repair, {
-        sandbox: runner,
-        now: context.now,
-        signal,
-        onProgress,
-        pause: pauseForInput,
-      })
-      signal.throwIfAborted()
-      recordRepair(workspace, repair, judgeRepair(result), context.date())
-      return result
     },
   } satisfies Partial<TuiServices>
 }

@@ -22,8 +22,7 @@ export type TaskEntry =
   /** Up to 2.0.0, an entry had no `id`. Its `level` now belongs to a different hint, so it marks none as seen. */
   | { kind: 'hint'; task: string; at: string; level: number; id?: string | undefined }
   | { kind: 'solution'; task: string; at: string }
-  /** A `challenge` entry without `isWin` may be a failed repair, so it cancels an earlier `repair` entry. */
-  | { kind: 'challenge' | 'repair'; task: string; at: string; slug: string; isWin?: boolean | undefined }
+  | { kind: 'challenge'; task: string; at: string; slug: string }
 
 export type GradingAttempt = {
   task: string
@@ -154,8 +153,9 @@ export function findJournalDamage(path: string): JournalDamage | undefined {
 function isDamaged(line: string): boolean {
   if (line.trim() === '') return false
   const { kind } = parseFields(line)
-  const isFromNewerVersion = typeof kind === 'string' && !isKnownKind(kind)
-  return !isFromNewerVersion && parseEntry(line) === undefined
+  // A newer release may add a kind, and releases up to 2.3.0 wrote `repair` entries.
+  const isFromOtherVersion = typeof kind === 'string' && !isKnownKind(kind)
+  return !isFromOtherVersion && parseEntry(line) === undefined
 }
 
 /**
@@ -191,7 +191,6 @@ const knownKinds: Record<JournalEntry['kind'], true> = {
   hint: true,
   solution: true,
   challenge: true,
-  repair: true,
   rating: true,
 }
 
@@ -204,7 +203,7 @@ type WithEveryField<Entry> = Entry extends unknown ? Entry & Record<keyof Entry,
 /** Returns undefined for a malformed line or an unknown kind of entry. */
 function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
   const fields = parseFields(line)
-  const { kind, task, at, verdict, stars, seed, level, slug, isWin, program, isPartial } = fields
+  const { kind, task, at, verdict, stars, seed, level, slug, program, isPartial } = fields
   if (!isKnownKind(kind) || typeof at !== 'string') return undefined
   if (kind === 'rating') {
     const { id, isKnown, missedPoints } = fields
@@ -222,8 +221,7 @@ function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
       if (!isNonNegativeInteger(level)) return undefined
       return { kind, task, at, level, id: typeof fields.id === 'string' ? fields.id : undefined }
     case 'challenge':
-    case 'repair':
-      return typeof slug === 'string' ? { kind, task, at, slug, isWin: isWin === true } : undefined
+      return typeof slug === 'string' ? { kind, task, at, slug } : undefined
     case 'solution':
       return { kind, task, at }
     default:

@@ -59,8 +59,8 @@ export function summarizeProgress(learner: Learner | undefined, task: Task) {
   // One unreadable file must not block the other tasks.
   const reconciled = learner && ignoreUserError(() => reconcileWithFile(recorded, learner.workspace, task))
   const { status, setback } = reconciled ?? recorded
-  const { isPartial, challenges, repairs } = recorded
-  return { status, setback, isPartial, challenges, repairs, stars: countEarnedStars(learner?.progress, task) }
+  const { isPartial, challenges } = recorded
+  return { status, setback, isPartial, challenges, stars: countEarnedStars(learner?.progress, task) }
 }
 
 /**

@@ -34,8 +34,6 @@ export type TaskProgress = {
   hintsSeen: string[]
   /** The slugs of the solved challenges. They never affect the status. */
   challenges?: string[] | undefined
-  /** The slugs of the challenges whose copy survived its latest check. */
-  repairs?: string[] | undefined
 }
 
 export function readProgress(workspace: Workspace): Progress {
@@ -95,10 +93,7 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
       return {
         ...before,
         challenges: [...new Set([...(before.challenges ?? []), entry.slug])],
-        repairs: before.repairs?.filter((slug) => entry.isWin || slug !== entry.slug),
       }
-    case 'repair':
-      return { ...before, repairs: [...(before.repairs ?? []), entry.slug] }
     case 'solution':
       return before
   }

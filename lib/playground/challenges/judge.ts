@@ -27,11 +27,9 @@ export type JudgedReplay = PlanReplay & {
 }
 
 function isOurLimit(trace: Trace): boolean {
-  const { end, plan } = trace
-  // After a long pause, a loop that catches up on missed rounds looks endless.
-  const isLoop =
-    end.kind === 'stuck' || (end.kind === 'capped' && ['send-loop', 'log-loop'].includes(end.cap))
-  if (isLoop) return plan.faults.some((fault) => fault.kind === 'pause' && fault.to <= end.at)
+  const { end } = trace
+  const isLoop = end.kind === 'capped' && ['send-loop', 'log-loop'].includes(end.cap)
+  if (isLoop) return false
   return (end.kind === 'capped' || end.kind === 'out-of-memory') && !isStorm(new Run(trace))
 }
 

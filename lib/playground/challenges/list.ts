@@ -26,11 +26,11 @@ export async function listChallenges(track: Track): Promise<ListedChallenge[]> {
   return groups.flatMap((group) => byTask.flat().filter((listed) => listed.group === group))
 }
 
-export type ChallengeStatus = 'unbroken' | 'broken' | 'repaired'
+export type ChallengeStatus = 'unbroken' | 'broken'
 
 export function getChallengeStatus(
   slug: string,
-  { challenges, repairs }: Pick<TaskProgress, 'challenges' | 'repairs'> = {},
+  { challenges }: Pick<TaskProgress, 'challenges'> = {},
 ): ChallengeStatus {
-  return repairs?.includes(slug) ? 'repaired' : challenges?.includes(slug) ? 'broken' : 'unbroken'
+  return challenges?.includes(slug) ? 'broken' : 'unbroken'
 }

@@ -15,7 +15,7 @@ import { type ChallengeSearch, createSimulator, searchChallenge } from './search
 /** A challenge, with a program against which a solution is known. */
 export type PreparedChallenge = {
   spec: Challenge
-  program: { kind: 'own' | 'solution' | 'example' | 'repair'; file: string }
+  program: { kind: 'own' | 'solution' | 'example'; file: string }
   /** The build that was searched. Playing it, and not the file, keeps an edit from making the challenge impossible. */
   bundle: Bundle
   solution: Plan

@@ -6,7 +6,6 @@ import { advancePlan, applyAction, type LiveAction } from '../../rules/scenarios
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { listActions } from '../play/actions.ts'
-import { listClusterPauses } from '../play/cluster-pause.ts'
 import { createDefaultRequest, listObservedKeys } from '../play/request-defaults.ts'
 import { createTaskPlan } from '../play/setup.ts'
 
@@ -53,10 +52,9 @@ export function completeRequest(grader: Grader, plan: Plan, node: string, reques
   return { ...createDefaultRequest(grader, plan, { type: request.type, node, key }), ...request }
 }
 
-/** Pausing the whole cluster is a way to wait, so it's free. */
-export const countMoves = ({ faults }: Plan) => faults.filter(({ kind }) => kind !== 'pause').length
+export const countMoves = ({ faults }: Plan) => faults.length
 
-export const listMoves = (challenge: Challenge, { faults }: Plan) =>
+const listMoves = (challenge: Challenge, { faults }: Plan) =>
   faults.flatMap((fault) => classifyFault(challenge, fault) ?? [])
 
 /** The kinds of fault that the plan hasn't used up. */
@@ -75,10 +73,7 @@ export type BrokenRule =
 /** A plan file can be edited, so this checks everything, and not only what the playground could get wrong. */
 export function findBrokenRule(grader: Grader, challenge: Challenge, plan: Plan): BrokenRule | undefined {
   const counts = new Map<MoveKind, number>()
-  const pauses = challenge.repair ? listClusterPauses(plan) : []
   for (const fault of plan.faults) {
-    if (fault.kind === 'pause' && pauses.some(({ from, to }) => from === fault.from && to === fault.to))
-      continue
     const move = classifyFault(challenge, fault)
     const limit = move && challenge.faults[move]
     if (!move || !limit) return { kind: 'forbidden-fault' }

@@ -11,42 +11,14 @@ export type ChallengeId = { task: string; slug: string }
 
 /** Saves the attack that won `at` an ISO 8601 time. Each win gets a new file, because Git can't merge two plans. */
 export function saveAttack(workspace: Workspace, id: ChallengeId, plan: Plan, at: string): void {
-  writePlan(workspace, id, `${id.task}-${id.slug}-yours_${Date.parse(at)}`, plan)
-}
-
-/** Like `saveAttack`, for a win against the learner's own repair. */
-export function saveRepairAttack(workspace: Workspace, id: ChallengeId, plan: Plan, at: string): void {
-  writePlan(workspace, id, `${id.task}-${id.slug}-repair_${Date.parse(at)}`, plan)
-}
-
-/** Keeps the latest attack that broke a repair, in a folder that Git ignores, and returns its path. */
-export function saveBreakingAttack(
-  workspace: Workspace,
-  id: ChallengeId,
-  author: 'yours' | 'ours',
-  plan: Plan,
-): string {
-  return writePlan(workspace, id, `local/${id.task}-${id.slug}-${author}`, plan)
-}
-
-function writePlan(workspace: Workspace, id: ChallengeId, name: string, plan: Plan): string {
-  const path = statePath(workspace, 'attacks', `${name}.plan.json`)
+  const path = statePath(workspace, 'attacks', `${id.task}-${id.slug}-yours_${Date.parse(at)}.plan.json`)
   writeFileAtomic(workspace, path, serializePlanFile({ task: id.task, plan }), { durable: true })
-  return path
 }
 
 /** The learner's latest winning attack, if they have one. Rejects with a UserError if its file is damaged. */
 export async function loadAttack(workspace: Workspace, id: ChallengeId): Promise<Plan | undefined> {
   const latest = listPlanFiles(workspace, `${id.task}-${id.slug}-yours`).at(-1)
   return latest === undefined ? undefined : (await readPlanFile(latest)).plan
-}
-
-/** Every distinct attack with which the learner has broken a repair, oldest first. */
-export async function loadRepairAttacks(workspace: Workspace, id: ChallengeId): Promise<Plan[]> {
-  const files = await Promise.all(listPlanFiles(workspace, `${id.task}-${id.slug}-repair`).map(readPlanFile))
-  return [
-    ...new Map(files.map(({ plan }) => [JSON.stringify([plan.faults, plan.operations]), plan])).values(),
-  ]
 }
 
 function listPlanFiles(workspace: Workspace, prefix: string): string[] {

@@ -1,7 +1,6 @@
 import { HarnessFailure } from '../../common/harness-failure.ts'
-import type { CheckResult } from '../../report/report.ts'
 import { Run } from '../../rules/checks/run.ts'
-import type { Attack, AttackAction, Challenge, MoveKind } from '../../rules/grader/challenge.ts'
+import type { Attack, AttackAction, Challenge } from '../../rules/grader/challenge.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
 import { advancePlan, applyAction } from '../../rules/scenarios/live-plan.ts'
@@ -11,17 +10,9 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { getPausedMs, listClusterPauses, pauseCluster } from '../play/cluster-pause.ts'
 import { sendRequest } from '../play/requests.ts'
 import { type ChallengeVerdict, judgeChallenge } from './judge.ts'
-import {
-  addRecovery,
-  completeRequest,
-  countMoves,
-  createChallengePlan,
-  getRecoveryMs,
-  listMoves,
-} from './rules.ts'
+import { addRecovery, completeRequest, countMoves, createChallengePlan, getRecoveryMs } from './rules.ts'
 
 /** `simulate` runs one program. It should reject once the search is no longer wanted. */
 export type ChallengeTarget = { grader: Grader; challenge: Challenge; simulate(plan: Plan): Promise<Trace> }
@@ -42,35 +33,23 @@ export function createSimulator(
 export type PlayedAttack = { plan: Plan; verdict: ChallengeVerdict }
 
 export type ChallengeSearch =
-  | { kind: 'found'; plan: Plan; par: number; symptom: CheckResult }
-  /** This proves only that the attacks fail. Those that are `unfinished` exceed our limits, and count for nothing else. */
-  | {
-      kind: 'not-found'
-      attackCount: number
-      unfinished: number
-      faults: MoveKind[]
-      maxMoves: number
-      /** Simulated time, without pauses. */
-      longestMs: number
-      longestPauseMs: number
-    }
+  | { kind: 'found'; plan: Plan; par: number }
+  /** This proves only that the attacks fail. Those that exceed our limits aren't counted. */
+  | { kind: 'not-found'; attackCount: number }
   /** The program threw, hung or caused a message storm under an attack. */
-  | { kind: 'stopped'; plan: Plan }
+  | { kind: 'stopped' }
   /** Too many of the attacks exceed our limits. */
   | { kind: 'inconclusive' }
 
-type Win = { attack: Attack; plan: Plan; symptom: CheckResult }
+type Win = { attack: Attack; plan: Plan }
 
 /** A run takes seconds to reach a limit. */
 const maxRunsAtLimit = 5
 
-/** Tries the attacks on a program until one wins in `enoughMoves`, and shrinks the winner that has the fewest moves. */
-export async function searchChallenge(
-  target: ChallengeTarget,
-  attacks = target.challenge.attacks(createChallengePlan(target.grader, target.challenge).nodes),
-  enoughMoves = 1,
-): Promise<ChallengeSearch> {
-  const survived: Plan[] = []
+/** Tries the attacks on a program until one wins in a single move, and shrinks the winner that has the fewest moves. */
+export async function searchChallenge(target: ChallengeTarget): Promise<ChallengeSearch> {
+  const attacks = target.challenge.attacks(createChallengePlan(target.grader, target.challenge).nodes)
+  let survived = 0
   const tooLarge: Attack[] = []
   let best: Win | undefined
   for (const attack of attacks) {
@@ -81,49 +60,35 @@ export async function searchChallenge(
       case 'illegal':
         throw new HarnessFailure(`An attack breaks the rules of the challenge "${target.challenge.slug}".`)
       case 'survived':
-        survived.push(plan)
+        survived++
         break
       case 'stopped':
         if (best) return shrinkWin(target, best)
-        if (!verdict.isOurLimit) return { kind: 'stopped', plan }
+        if (!verdict.isOurLimit) return { kind: 'stopped' }
         tooLarge.push(attack)
         break
       case 'won':
-        if (!best || verdict.moves < countMoves(best.plan)) best = { attack, plan, symptom: verdict.symptom }
-        if (countMoves(best.plan) <= enoughMoves) return shrinkWin(target, best)
+        if (!best || verdict.moves < countMoves(best.plan)) best = { attack, plan }
+        if (countMoves(best.plan) <= 1) return shrinkWin(target, best)
     }
   }
-  return best ? shrinkWin(target, best) : summarizeSurvival(target.challenge, survived, attacks.length)
+  if (best) return shrinkWin(target, best)
+  return survived > attacks.length / 2
+    ? { kind: 'not-found', attackCount: survived }
+    : { kind: 'inconclusive' }
 }
 
 /** Removes each action that the attack still wins without. */
 async function shrinkWin(target: ChallengeTarget, win: Win): Promise<ChallengeSearch> {
   // Waits make the solution easier to watch. Without a heal, partitions could overlap, which the learner's can't.
-  const removable = win.attack.filter(
-    ({ kind }) => kind !== 'wait' && kind !== 'wait-for-send' && kind !== 'heal',
-  )
+  const removable = win.attack.filter(({ kind }) => kind !== 'wait' && kind !== 'heal')
   let best = win
   for (const action of removable.toReversed()) {
     const attack = best.attack.filter((other) => other !== action)
     const { plan, verdict } = await playAttack(target, attack)
-    if (verdict.kind === 'won' && verdict.moves <= countMoves(best.plan))
-      best = { attack, plan, symptom: verdict.symptom }
+    if (verdict.kind === 'won' && verdict.moves <= countMoves(best.plan)) best = { attack, plan }
   }
-  return { kind: 'found', plan: best.plan, par: countMoves(best.plan), symptom: best.symptom }
-}
-
-function summarizeSurvival(challenge: Challenge, survived: Plan[], totalAttacks: number): ChallengeSearch {
-  const unfinished = totalAttacks - survived.length
-  if (unfinished >= survived.length) return { kind: 'inconclusive' }
-  return {
-    kind: 'not-found',
-    attackCount: survived.length,
-    unfinished,
-    faults: [...new Set(survived.flatMap((plan) => listMoves(challenge, plan)))],
-    maxMoves: Math.max(...survived.map(countMoves)),
-    longestMs: Math.max(...survived.map((plan) => plan.until - getPausedMs(plan))),
-    longestPauseMs: Math.max(0, ...survived.flatMap(listClusterPauses).map(({ from, to }) => to - from)),
-  }
+  return { kind: 'found', plan: best.plan, par: countMoves(best.plan) }
 }
 
 function isAsLarge(attack: Attack, other: Attack): boolean {
@@ -131,7 +96,7 @@ function isAsLarge(attack: Attack, other: Attack): boolean {
     actions
       .filter((action) => action.kind === kind)
       .reduce((total, action) => total + ('ms' in action ? action.ms : 1), 0)
-  return (['send', 'wait', 'pause'] as const).every((kind) => measure(attack, kind) >= measure(other, kind))
+  return (['send', 'wait'] as const).every((kind) => measure(attack, kind) >= measure(other, kind))
 }
 
 /** Plays an attack with the same actions that the playground offers, lets the cluster recover, and judges the run. */
@@ -184,10 +149,6 @@ function applyAttackAction(target: ChallengeTarget, plan: Plan, action: AttackAc
       )
     case 'wait':
       return advancePlan(plan, action.ms)
-    case 'pause':
-      return pauseCluster(plan, action.ms)
-    case 'wait-for-send':
-      return waitForSend(target, plan, action.node)
     case 'crash':
     case 'restart':
     case 'heal':
@@ -199,24 +160,6 @@ function applyAttackAction(target: ChallengeTarget, plan: Plan, action: AttackAc
     case 'drop':
       return dropNextDelivery(target, plan, action.to)
   }
-}
-
-/** Skips retries and unchanged gossip. Does nothing if `node` has nothing new to send. */
-async function waitForSend(
-  { challenge, simulate }: ChallengeTarget,
-  plan: Plan,
-  node: string,
-): Promise<Plan> {
-  const trace = await simulate(advancePlan(plan, getRecoveryMs(challenge)))
-  const sent = new Set<string>()
-  for (const { src, dest, body, sentAt } of labelMessages(trace, Infinity).values()) {
-    if (src !== node) continue
-    const content = JSON.stringify([dest, { ...body, msg_id: undefined, in_reply_to: undefined }])
-    if (sentAt >= plan.until && !sent.has(content))
-      return advancePlan(plan, Math.floor(sentAt) + 1 - plan.until)
-    sent.add(content)
-  }
-  return plan
 }
 
 /** Does nothing if no message would give `to`, or else any node, a new value. */

@@ -9,7 +9,6 @@ import { maxMs } from '../../rules/scenarios/live-plan.ts'
 import { fieldKindNames } from '../../simulator/protocol/contract.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { maxStartSpreadMs } from '../../simulator/trace/start-times.ts'
-import { getPausedMs } from './cluster-pause.ts'
 
 const maxNodes = 200
 const maxDurationMs = 24 * 3_600_000
@@ -218,7 +217,7 @@ function findPlanIssue(data: unknown): SchemaIssue | undefined {
     findUnsafeJson(plan, ['plan']) ??
     findSchemaIssue(z.object({ nodes: nodeIds }), plan, ['plan']) ??
     findSchemaIssue(createPlanSchema(plan.nodes), plan, ['plan']) ??
-    findSchemaIssue(time.max(maxDurationMs + getPausedMs(plan)), plan.until, ['plan', 'until']) ??
+    findSchemaIssue(time.max(maxDurationMs), plan.until, ['plan', 'until']) ??
     findExcessiveWork(plan)
   )
 }

@@ -17,8 +17,8 @@ export function addStatuses(challenges: ListedChallenge[], entries: TrackEntry[]
 }
 
 const headings: Record<ListedChallenge['group'], string> = {
-  outage: 'Real outages: break, then repair',
-  mistake: 'The top five mistakes: break, then repair',
+  outage: 'Real outages',
+  mistake: 'The top five mistakes',
   own: 'Your own programs, or ours until your task file passes',
 }
 
@@ -30,7 +30,6 @@ export function listChallengeRows(
   const badges = {
     unbroken: [' ', 'quiet'],
     broken: [symbols.challenge, 'accent'],
-    repaired: [symbols.passed, 'good'],
   } as const
   return entries.flatMap((entry, index) => {
     const { task, spec, group, status } = entry
@@ -42,8 +41,6 @@ export function listChallengeRows(
 }
 
 export function summarizeChallenges(entries: ChallengeEntry[]): string {
-  const broken = entries.filter(({ status }) => status !== 'unbroken')
-  const repaired = entries.filter(({ status }) => status === 'repaired')
-  const repairable = entries.filter(({ spec }) => spec.repair)
-  return `${broken.length} of ${entries.length} broken, ${repaired.length} of ${repairable.length} repaired`
+  const broken = entries.filter(({ status }) => status === 'broken')
+  return `${broken.length} of ${entries.length} broken`
 }

@@ -16,7 +16,6 @@ export type TrackEntry = {
   stars: number
   /** The slugs of the solved challenges. */
   challenges?: string[] | undefined
-  repairs?: string[] | undefined
 }
 
 export function renderTrack(

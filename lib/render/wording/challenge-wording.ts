@@ -1,4 +1,4 @@
-import { formatDuration, formatFullList, pluralize } from '../../common/format.ts'
+import { formatFullList, pluralize } from '../../common/format.ts'
 import type { ChallengeVerdict } from '../../playground/challenges/judge.ts'
 import type { FailedSearch } from '../../playground/challenges/prepare.ts'
 import type { BrokenRule } from '../../playground/challenges/rules.ts'
@@ -71,13 +71,3 @@ export function describeFailedSearch(result: FailedSearch): string {
 
 export const describeMoveCount = (moves: number) =>
   moves === 0 ? 'without a fault' : `in ${pluralize(moves, 'move')}`
-
-export const describeFixes = ({ repair }: Challenge) =>
-  repair?.fixes.map(({ advice }) => advice).join(' ') ?? ''
-
-const waitUnits = Object.entries({ day: 86_400_000, hour: 3_600_000, minute: 60_000 })
-
-export function formatWait(ms: number): string {
-  const unit = waitUnits.find(([, size]) => ms >= size)
-  return unit ? pluralize(ms / unit[1], unit[0]) : formatDuration(ms)
-}

@@ -29,7 +29,7 @@ export type Challenge = {
   /** How a win is drawn. Defaults to a sequence. */
   picture?: PictureKind
   hint: string
-  /** Why the symptom appears, which must be true of every way to win. It names a fix only if there's no `repair`. */
+  /** Why the symptom appears, which must be true of every way to win. It names a fix only if there are no `fixes`. */
   lesson: string
   /** For a real kind of outage, something to read. */
   source?: { title: string; url: string }
@@ -39,15 +39,10 @@ export type Challenge = {
    */
   attacks(nodes: string[]): Attack[]
   /**
-   * Lets the learner fix a copy of `program`.
-   * Ship `repairs/<slug>.ts` and a tempting `repairs/<slug>.half.ts`, and list the challenge in test/playground/repair/.
+   * How to fix `program`, shown on request after a win. Each fix has a program in the task's solutions folder that follows
+   * its advice. That program must pass the task, and survive the attacks.
    */
-  repair?: {
-    /** Tried after `attacks`, mildest first. They should break the fixes that only hide the symptom. */
-    attacks(nodes: string[]): Attack[]
-    /** Shown only on request. Each `program`, in the task's solutions folder, follows its advice and must be accepted. */
-    fixes: { advice: string; program: string }[]
-  }
+  fixes?: { advice: string; program: string }[]
 }
 
 /** A crashed node stays down, while a restarted one comes back empty. Healing and starting a node again are free. */
@@ -59,10 +54,6 @@ export type AttackAction =
   /** `request` is one of the challenge's requests. */
   | { kind: 'send'; node: string; request: Body }
   | { kind: 'wait'; ms: number }
-  /** Lets time pass with every node paused; see `pauseCluster`. Only for a challenge with a `repair`. */
-  | { kind: 'pause'; ms: number }
-  /** Waits until just after `node` next sends a peer something new. This aims a fault, whatever timers the program has. */
-  | { kind: 'wait-for-send'; node: string }
   | { kind: 'crash' | 'restart'; node: string }
   /** Cuts `side` off from the other nodes. */
   | { kind: 'partition'; side: string[] }

@@ -4,8 +4,6 @@ import { bindChallenge, bindTable, listClosedTaskBindings } from '../kit/keys/sh
 import type { AppState } from '../kit/store/state.ts'
 import { gossipSlot } from '../screens/gossip/state.ts'
 import { hintsSlot } from '../screens/hints/state.ts'
-import { listRepairBindings } from '../screens/repair/keys.ts'
-import { repairSlot } from '../screens/repair/state.ts'
 import { resultSlot } from '../screens/result/state.ts'
 import { runSlot } from '../screens/run/slot.ts'
 import { solutionSlot } from '../screens/solution/state.ts'
@@ -28,7 +26,7 @@ const detailSlots = [
   gossipSlot,
 ]
 
-/** Adds the keys of the task or the repair that a screen is about, unless the screen binds them itself. */
+/** Adds the keys of the task that a screen is about, unless the screen binds them itself. */
 export function addInheritedKeys(keymap: Keymap, state: AppState): Keymap {
   if (keymap.typed) return keymap
   const inherited = listOwnerBindings(state).filter(
@@ -48,7 +46,6 @@ function bindNewResult(state: AppState): KeyBinding | undefined {
 
 function listOwnerBindings(state: AppState): readonly KeyBinding[] {
   const owner = state.stack.findLast((screen) => !detailSlots.some(({ is }) => is(screen)))
-  if (owner && repairSlot.is(owner)) return listRepairBindings(owner, state)
   // A task without a table plays another task's, and the keys act on the task in the title.
   const tableTask = tableSlot.find(state)?.request.task
   if (owner && taskSlot.is(owner)) {

@@ -3,7 +3,6 @@ import type { Theme } from '../kit/hooks/use-theme.ts'
 import type { AppState } from '../kit/store/state.ts'
 import { hintsSlot } from '../screens/hints/state.ts'
 import { playSlot } from '../screens/playground/reduce.ts'
-import { repairSlot } from '../screens/repair/state.ts'
 import { resultSlot } from '../screens/result/state.ts'
 import { runSlot } from '../screens/run/slot.ts'
 import { getReport } from '../screens/run/state.ts'
@@ -19,12 +18,9 @@ export function describeSaveStatus(state: AppState, theme: Theme): SaveStatus {
   // The stepper and the hints are about the result of the screen below them.
   const owner = state.stack.findLast((screen) => !stepperSlot.is(screen) && !hintsSlot.is(screen))
   const task = taskSlot.find(state)
-  const repair = repairSlot.find(state)
   if (owner === undefined) return {}
   if (playSlot.is(owner))
     return playSlot.find(state)?.isOutdated ? { mark: paint('warn', 'outdated program') } : {}
-  if (repair && (owner === repair || runSlot.is(owner)))
-    return repair.isStale ? { mark: paint('warn', outdated) } : {}
   const table = tableSlot.find(state)
   const isAboutTable = owner === table || (runSlot.is(owner) && !owner.example)
   if (isAboutTable && table?.isDue && table.result) return { mark: paint('warn', 'outdated program') }

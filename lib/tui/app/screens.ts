@@ -12,7 +12,6 @@ import { hintsScreen } from '../screens/hints/screen.tsx'
 import { lwwScreen } from '../screens/lww/screen.tsx'
 import { playScreen } from '../screens/playground/screen.tsx'
 import { practiceScreen } from '../screens/practice/screen.tsx'
-import { repairScreen } from '../screens/repair/screen.tsx'
 import { resultScreen } from '../screens/result/screen.tsx'
 import { runScreen } from '../screens/run/screen.tsx'
 import { solutionScreen } from '../screens/solution/screen.tsx'
@@ -40,7 +39,6 @@ export const screens = [
   gossipScreen,
   playScreen,
   challengesScreen,
-  repairScreen,
   lwwScreen,
   helpScreen,
   actionsScreen,

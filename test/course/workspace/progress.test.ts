@@ -81,15 +81,6 @@ describe('task progress', () => {
     expect(progressAfter({ kind: 'hint', task: '1.1', at: '1', level: 4 }).hintsSeen).toEqual([])
   })
 
-  it('cancels only the repair that failed', () => {
-    const progress = progressAfter(
-      { kind: 'repair', task: '1.1', at: '1', slug: 'kept' },
-      { kind: 'repair', task: '1.1', at: '2', slug: 'broken' },
-      { kind: 'challenge', task: '1.1', at: '3', slug: 'broken' },
-    )
-    expect(progress.repairs).toEqual(['kept'])
-  })
-
   it('ignores entries for other tasks', () => {
     expect(progressAfter({ ...attempt('1', 'passed'), task: '1.2' } as JournalEntry).status).toBe('new')
   })

@@ -97,13 +97,13 @@ it.for([
   upgradeWorkspace(workspace, createTempFolder(dist))
   appendEntry(workspace, { kind: 'attempt', ...cherryPicked })
   appendEntry(workspace, { kind: 'attempt', ...onDay(2), verdict: 'violated', stars: 0, seed: 1 })
-  appendEntry(workspace, { kind: 'repair', ...onDay(3), slug: 'a' })
+  appendEntry(workspace, { kind: 'challenge', ...onDay(3), slug: 'b' })
   commit()
 
   git('checkout', 'late')
   upgradeWorkspace(workspace, createTempFolder(dist))
   appendEntry(workspace, { kind: 'attempt', ...onDay(4), verdict: 'passed', stars: 1, seed: 1 })
-  appendEntry(workspace, { kind: 'challenge', ...onDay(5), slug: 'a', isWin: true })
+  appendEntry(workspace, { kind: 'challenge', ...onDay(5), slug: 'a' })
   appendEntry(workspace, { kind: 'attempt', ...cherryPicked })
   commit()
 
@@ -116,7 +116,6 @@ it.for([
     stars: 1,
     attempts: 3,
     hintsSeen: [],
-    challenges: ['a'],
-    repairs: ['a'],
+    challenges: ['b', 'a'],
   })
 })

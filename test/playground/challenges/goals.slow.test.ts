@@ -156,3 +156,8 @@ it.each(shippedChallenges.filter(({ challenge }) => (challenge.faults.drop ?? 0)
     expect([plan.faults.length, verdict.kind]).toEqual([1, 'survived'])
   },
 )
+
+it('gives every challenge its own slug', () => {
+  const slugs = shippedChallenges.map(({ challenge }) => challenge.slug)
+  expect(slugs).toEqual([...new Set(slugs)])
+})

@@ -2,11 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { statePath } from '../../../lib/course/workspace/workspace.ts'
-import {
-  loadAttack,
-  saveAttack,
-  saveBreakingAttack,
-} from '../../../lib/playground/challenges/saved-attacks.ts'
+import { loadAttack, saveAttack } from '../../../lib/playground/challenges/saved-attacks.ts'
 import { serializePlanFile } from '../../../lib/playground/play/plan-file.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { buildSeededPlan } from '../../../lib/rules/grader/planned-runs.ts'
@@ -29,7 +25,6 @@ it('loads the latest win, and never rewrites a committed one, such as one from 1
   expect((await loadAttack(workspace, id))?.seed).toBe(1)
   saveAttack(workspace, id, withSeed(2), '2026-01-02')
   saveAttack(workspace, { ...id, slug: 'b' }, withSeed(3), '2026-01-03')
-  saveBreakingAttack(workspace, id, 'yours', withSeed(4))
   expect((await loadAttack(workspace, id))?.seed).toBe(2)
   expect(readFileSync(statePath(workspace, name), 'utf8')).toBe(text)
 })

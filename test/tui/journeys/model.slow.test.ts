@@ -316,18 +316,14 @@ const commands: fc.Arbitrary<Command>[] = [
   ),
   fc.constant(
     command(
-      'repair, and attack the copy',
+      'win, and read the fix',
       // The attack closes a cycle only from an end of the line.
       (view) => isInChallenge(view) && view.challenge?.slug === 'no-dedup' && view.challenge.node === 'n1',
       async (_, world) => {
         await press(world, ...(attacks['no-dedup'] ?? []))
         await playOut(world)
-        await press(world, 'e', 'g', 'enter')
-        expect(observe(world.session)).toMatchObject({ screen: 'repair', showsFix: false })
-        await press(world, 'h', 'enter', 'h')
-        expect(observe(world.session)).toMatchObject({ screen: 'repair', showsFix: true })
-        await press(world, 'a')
-        expect(observe(world.session).challenge?.isOnRepair).toBe(true)
+        await press(world, 'h')
+        expect(observe(world.session).showsFix).toBe(true)
       },
     ),
   ),
@@ -438,7 +434,6 @@ const routes: Record<string, string[]> = {
   fanout: ['enter', 'g', 'f'],
   play: ['enter', 'p'],
   challenges: ['a'],
-  repair: [':mistakes', '/', ...'no-dedup', 'enter', 'a', ...(attacks['no-dedup'] ?? []), 'e'],
   gossip: ['f', 'space'],
   lww: ['l'],
   help: ['enter', '?'],

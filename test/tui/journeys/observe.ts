@@ -16,7 +16,7 @@ const resultScreens = ['track', 'task', 'result', 'stepper', 'hints']
 /** What a learner can tell from the screen. This is all that the model knows about the UI's state. */
 export function observe(session: TuiSession) {
   const keymap = getKeymap(session.state)
-  const { screen, task, play, run, track, hints, notice, repair } = inspect(session)
+  const { screen, task, play, run, track, hints, notice } = inspect(session)
   return {
     screen: screen as string,
     notice,
@@ -31,7 +31,7 @@ export function observe(session: TuiSession) {
       session.state.stack.every(({ kind }) =>
         ['track', 'task', 'result', 'run', 'table', 'stepper', 'hints', 'solution'].includes(kind),
       ),
-    showsFix: repair?.showsFix === true,
+    showsFix: play?.feedback?.kind === 'fix',
     hasPicker: play?.picker !== undefined,
     isLeaving: screen === 'play' && play?.picker?.kind === 'leave',
     verdict: screen === 'result' ? getReport(run)?.verdict : undefined,
@@ -39,7 +39,6 @@ export function observe(session: TuiSession) {
     challenge: play?.challenge && {
       task: play.task,
       slug: play.challenge.spec.slug,
-      isOnRepair: play.challenge.program.kind === 'repair',
       node: play.viewer?.node,
       requests: play.plan.operations.length,
       isWon: getVerdict(play)?.kind === 'won' && !play.challenge.isDemo,

@@ -178,10 +178,8 @@ export async function createWorlds() {
       // These take many seconds, so a learner in a hurry leaves before they finish.
       runComparison: (_comparison, signal) => waitForAbort(signal),
       compare: waitForAbort,
-      checkRepair: (repair) => once([repair.file], () => real.checkRepair(repair, never, () => {})),
       listChallenges: async () =>
         (await once(['challenges'], real.listChallenges)).filter(({ task }) => task.number in buggyPrograms),
-      openRepair: (...args) => watchWork(real.openRepair(...args)),
       watchRecord: () => () => {},
       watch(file, onChange) {
         watchers.set(onChange, file)

@@ -1,6 +1,6 @@
 import { attack, type Challenge, leavesGap, notMet } from '#challenges'
 import { fail, format, type Run, step } from '#checks'
-import { lineTopology, rectangularGridTopology, ringTopology, times } from '#scenarios'
+import { lineTopology, rectangularGridTopology, ringTopology } from '#scenarios'
 import { getContentKey, type SentMessage } from '#trace'
 
 const { send, wait, drop } = attack
@@ -38,20 +38,12 @@ export const challenges: Challenge[] = [
     lesson:
       'The program forwards every copy, even of a value that it has seen, so a value circles a cycle forever.',
     attacks: () => [[send('n1', joinEnds), send('n3', joinEnds), wait(1000), send('n1', broadcast)]],
-    repair: {
-      fixes: [
-        {
-          advice: 'Deduplicate: forward a value only the first time that the node sees it.',
-          program: 'repairs/no-dedup.ts',
-        },
-      ],
-      attacks: (nodes) =>
-        [2, 10, 30, 300].map((count) => [
-          ...nodes.map((node) => send(node, joinEnds)),
-          wait(1000),
-          ...times(count, (index) => send(nodes[index % nodes.length] as string, broadcast)),
-        ]),
-    },
+    fixes: [
+      {
+        advice: 'Deduplicate: forward a value only the first time that the node sees it.',
+        program: 'repairs/no-dedup.ts',
+      },
+    ],
   },
 ]
 

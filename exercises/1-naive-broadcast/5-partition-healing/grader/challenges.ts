@@ -1,4 +1,4 @@
-import { attack, type Challenge, leavesGap, listPairs, longWaits, notMet } from '#challenges'
+import { attack, type Challenge, leavesGap, notMet } from '#challenges'
 import { type Exchange, failRequest, format, type Run, step } from '#checks'
 import { lineTopology } from '#scenarios'
 import type { Value } from '#trace'
@@ -55,30 +55,16 @@ export const challenges: Challenge[] = [
     attacks: () => [
       [partition('n3'), send('n1', broadcast), wait(1000), heal(), wait(1000), send('n1', broadcast)],
     ],
-    repair: {
-      fixes: [
-        {
-          advice: 'Resend each value every 500 ms until the neighbor acks it, however long that takes.',
-          program: 'repairs/fire-and-forget.ts',
-        },
-        {
-          advice: "Or run anti-entropy: also send each neighbor all of the node's values every 500 ms.",
-          program: 'repairs/fire-and-forget.anti-entropy.ts',
-        },
-      ],
-      attacks: (nodes) =>
-        [[wait(1000)], ...longWaits].flatMap((outage) =>
-          listPairs(nodes).map(([origin, victim]) => [
-            partition(victim),
-            send(origin, broadcast),
-            send(origin, broadcast),
-            ...outage,
-            heal(),
-            wait(1000),
-            send(origin, broadcast),
-          ]),
-        ),
-    },
+    fixes: [
+      {
+        advice: 'Resend each value every 500 ms until the neighbor acks it, however long that takes.',
+        program: 'repairs/fire-and-forget.ts',
+      },
+      {
+        advice: "Or run anti-entropy: also send each neighbor all of the node's values every 500 ms.",
+        program: 'repairs/fire-and-forget.anti-entropy.ts',
+      },
+    ],
   },
 ]
 

@@ -51,22 +51,12 @@ export const challenges: Challenge[] = [
     lesson:
       'Every exchange carries the whole set along with its digest, so idle traffic grows with the data.',
     attacks: () => [documents.map((document) => send('n1', document))],
-    repair: {
-      fixes: [
-        {
-          advice: 'Send the digest alone. After a mismatch, exchange the values in both directions.',
-          program: 'repairs/always-full-state.ts',
-        },
-      ],
-      attacks: (nodes) =>
-        nodes.flatMap((node) => {
-          const writes = documents.map((document) => send(node, document))
-          return [
-            [partition(node), ...writes, wait(3000)],
-            [...writes, wait(3000), restart(node)],
-          ]
-        }),
-    },
+    fixes: [
+      {
+        advice: 'Send the digest alone. After a mismatch, exchange the values in both directions.',
+        program: 'repairs/always-full-state.ts',
+      },
+    ],
   },
 ]
 

@@ -1,7 +1,7 @@
 import { attack, type Challenge, leavesGap, listPairs } from '#challenges'
-import { fullMeshTopology, times } from '#scenarios'
+import { fullMeshTopology } from '#scenarios'
 
-const { send, wait, waitForSend, crash, drop } = attack
+const { send, wait, crash, drop } = attack
 const broadcast = { type: 'broadcast' }
 
 export const challenges: Challenge[] = [
@@ -45,31 +45,14 @@ export const challenges: Challenge[] = [
     lesson:
       'A relay acked before the nodes behind it had the value, so the origin stopped waiting, and the fallback died with the relay.',
     attacks: () => [[crash('n2'), wait(1000), send('n3', broadcast), wait(300), crash('n1')]],
-    repair: {
-      fixes: [
-        {
-          advice:
-            "Use end-to-end acks: every node sends its broadcast_ack to the value's origin, " +
-            'instead of to its neighbor. ' +
-            "After 500 ms, the origin sends the value directly to each node that hasn't acked.",
-          program: 'repairs/premature-ack.ts',
-        },
-      ],
-      attacks: (nodes) =>
-        listPairs(nodes).flatMap(([first, second]) => {
-          // The origins are the first and the last node that stay up, which are far apart in most trees.
-          const live = nodes.filter((node) => node !== first && node !== second)
-          return [live[0], live.at(-1)].flatMap((origin = '') =>
-            // A relay forwards, acks and falls back. It crashes after each of those in turn.
-            [1, 2, 3].map((sends) => [
-              crash(first),
-              wait(1000),
-              send(origin, broadcast),
-              ...times(sends, () => waitForSend(second)),
-              crash(second),
-            ]),
-          )
-        }),
-    },
+    fixes: [
+      {
+        advice:
+          "Use end-to-end acks: every node sends its broadcast_ack to the value's origin, " +
+          'instead of to its neighbor. ' +
+          "After 500 ms, the origin sends the value directly to each node that hasn't acked.",
+        program: 'repairs/premature-ack.ts',
+      },
+    ],
   },
 ]

@@ -1,9 +1,9 @@
-import { attack, type Challenge, largeSkewsMs, longWaits, notMet } from '#challenges'
+import { attack, type Challenge, notMet } from '#challenges'
 import { type Exchange, fail, failRequest, format, type Run, step } from '#checks'
 import { describeArrival } from '#sets'
 import type { EventOf, TraceEvent } from '#trace'
 
-const { send, wait, partition, skew } = attack
+const { send, wait, partition } = attack
 const read = { type: 'read' }
 const add = { type: 'add', element: 'milk' }
 const remove = { type: 'remove', element: 'milk' }
@@ -52,36 +52,16 @@ export const challenges: Challenge[] = [
       url: 'https://cassandra.apache.org/doc/latest/cassandra/managing/operating/compaction/tombstones.html',
     },
     attacks: () => [[send('n1', add), wait(1000), partition('n3'), send('n1', remove), wait(7000)]],
-    repair: {
-      fixes: [
-        {
-          advice:
-            'Keep every tombstone forever, which costs memory. ' +
-            'No timeout is safe. ' +
-            'In this task, neither is purging once every node has the tombstone, ' +
-            'because a client can still add or merge the element later.',
-          program: 'repairs/zombie.ts',
-        },
-      ],
-      attacks: (nodes) => {
-        const removeAlone = (node: string) => [
-          send(node, add),
-          wait(1000),
-          partition(node),
-          send(node, remove),
-        ]
-        // Two nodes get the tombstone, which may pass for a quorum.
-        const removeWithoutN3 = [send('n1', add), wait(1000), partition('n3'), send('n1', remove)]
-        return [
-          ...largeSkewsMs.flatMap((ms) =>
-            nodes.map((node) => [...removeAlone(node), wait(1000), skew(node, ms), wait(7000)]),
-          ),
-          ...longWaits.flatMap((outage) =>
-            [...nodes.map(removeAlone), removeWithoutN3].map((removal) => [...removal, ...outage]),
-          ),
-        ]
+    fixes: [
+      {
+        advice:
+          'Keep every tombstone forever, which costs memory. ' +
+          'No timeout is safe. ' +
+          'In this task, neither is purging once every node has the tombstone, ' +
+          'because a client can still add or merge the element later.',
+        program: 'repairs/zombie.ts',
       },
-    },
+    ],
   },
 ]
 

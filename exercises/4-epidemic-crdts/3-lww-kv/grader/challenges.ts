@@ -1,4 +1,4 @@
-import { attack, type Challenge, largeSkewsMs, listPairs, notMet } from '#challenges'
+import { attack, type Challenge, notMet } from '#challenges'
 import { fail, failRequest, format, type Run, step, sum } from '#checks'
 import {
   compareEntries,
@@ -60,28 +60,13 @@ export const challenges: Challenge[] = [
     attacks: () => [
       [skew('n1', 60_000), send('n1', write), wait(1000), skew('n1', -60_000), wait(2000), send('n2', write)],
     ],
-    repair: {
-      fixes: [
-        {
-          advice:
-            "Stamp each write with the clock's time, or 1 ms above the entry that it replaces if that is later. Timestamps are in seconds.",
-          program: 'repairs/unwritable-key.ts',
-        },
-      ],
-      attacks: (nodes) =>
-        [60_000, ...largeSkewsMs].flatMap((ms) =>
-          nodes.flatMap((first) =>
-            nodes.map((second) => [
-              skew(first, ms),
-              send(first, write),
-              wait(1000),
-              skew(first, -ms),
-              wait(2000),
-              send(second, write),
-            ]),
-          ),
-        ),
-    },
+    fixes: [
+      {
+        advice:
+          "Stamp each write with the clock's time, or 1 ms above the entry that it replaces if that is later. Timestamps are in seconds.",
+        program: 'repairs/unwritable-key.ts',
+      },
+    ],
   },
   {
     slug: 'no-tie-breaker',
@@ -95,19 +80,12 @@ export const challenges: Challenge[] = [
     hint: 'Read the condition in merge. For which two entries is it false in both directions?',
     lesson: 'With equal timestamps, each node keeps the entry that it got first, so gossip changes nothing.',
     attacks: () => [[send('n1', red), send('n3', blue)]],
-    repair: {
-      fixes: [
-        {
-          advice: 'On equal timestamps, keep the entry with the higher node ID, compared as strings.',
-          program: 'repairs/no-tie-breaker.ts',
-        },
-      ],
-      attacks: (nodes) =>
-        listPairs(nodes).flatMap(([a, b]) => [
-          [send(a, red), send(b, blue)],
-          [partition(a), send(a, red), send(b, blue), wait(3000)],
-        ]),
-    },
+    fixes: [
+      {
+        advice: 'On equal timestamps, keep the entry with the higher node ID, compared as strings.',
+        program: 'repairs/no-tie-breaker.ts',
+      },
+    ],
   },
 ]
 
@@ -211,7 +189,7 @@ function explainDisagreement(run: Run, held: EntrySpan[]) {
         .messages({ to: startEvent.node, carrying: winner.value })
         .flatMap(({ deliveries }) => deliveries)
         .find(({ id }) => id > startEvent.id)
-      // With the node IDs, the comparison would name the repair.
+      // With the node IDs, the comparison would name the fix.
       const kept = [{ value, ts: loser.ts }]
       return describeDeviation(run, delivery, 'x', {
         had: kept,

@@ -1,10 +1,10 @@
-import { attack, type Challenge, listPairs, longWaits, notMet } from '#challenges'
+import { attack, type Challenge, notMet } from '#challenges'
 import { type Exchange, fail, type Run, step } from '#checks'
 import { getStoreHistory, sumDeltas } from '#stores'
 import type { EventOf } from '#trace'
 import { getChanges } from './checks.ts'
 
-const { send, wait, waitForSend, restart, partition, heal } = attack
+const { send, wait, restart } = attack
 const read = { type: 'read' }
 const addTen = { type: 'add', delta: 10 }
 const addThree = { type: 'add', delta: 3 }
@@ -28,66 +28,20 @@ export const challenges: Challenge[] = [
       'The node reused its ID with a fresh count, so merges kept only one of its two counts. Riak lost writes this way.',
     source: { title: "Riak's issue 679", url: 'https://github.com/basho/riak_kv/issues/679' },
     attacks: () => [[send('n1', addTen), wait(2000), restart('n1'), send('n1', addThree)]],
-    repair: {
-      attacks: (nodes) => [
-        // The restarted node hears from no peer for a while.
-        ...[[], [wait(3000)], ...longWaits].flatMap((outage) =>
-          nodes.map((node) => [
-            send(node, addTen),
-            wait(2000),
-            partition(node),
-            restart(node),
-            // A timeout may start at the restart, or at the first add.
-            send(node, addThree),
-            ...outage,
-            send(node, addThree),
-            wait(3000),
-          ]),
-        ),
-        // The partition heals as the node restarts, so it may first hear from a peer that missed its earlier add.
-        // Which peer is first depends on where in a round that happens.
-        ...[900, 1000, 1100, 1200, 1300].flatMap((ms) =>
-          listPairs(nodes).map(([node, other]) => [
-            partition(other),
-            send(node, addTen),
-            wait(ms),
-            restart(node),
-            send(node, addThree),
-          ]),
-        ),
-        // The restarted node can reach only the peer that missed its earlier add.
-        ...[[wait(3000)], ...longWaits].flatMap((outage, index) =>
-          listPairs(nodes)
-            .slice(0, index === 0 ? undefined : 1)
-            .map(([node, stale]) => [
-              partition(stale),
-              send(node, addTen),
-              wait(1200),
-              heal(),
-              partition(node, stale),
-              restart(node),
-              send(node, addThree),
-              ...outage,
-            ]),
-        ),
-        // The restarted node gets gossip that its peers sent just before they heard of its earlier add.
-        ...nodes.map((node) => [send(node, addTen), waitForSend(node), restart(node), send(node, addThree)]),
-      ],
-      fixes: [
-        {
-          advice: 'Give each incarnation its own random ID, which adds an entry to the state for good.',
-          program: 'repairs/reused-identity.ts',
-        },
-        {
-          advice:
-            "Or keep new adds out of the node's entry, but in its reads, " +
-            'until every peer has sent its state in reply to this incarnation. ' +
-            'Other gossip may predate the restart. ' +
-            'One absent peer then keeps those adds from spreading.',
-          program: 'repairs/reused-identity.hold-back.ts',
-        },
-      ],
-    },
+    fixes: [
+      {
+        advice: 'Give each incarnation its own random ID, which adds an entry to the state for good.',
+        program: 'repairs/reused-identity.ts',
+      },
+      {
+        advice:
+          "Or keep new adds out of the node's entry, but in its reads, " +
+          'until every peer has sent its state in reply to this incarnation. ' +
+          'Other gossip may predate the restart. ' +
+          'One absent peer then keeps those adds from spreading.',
+        program: 'repairs/reused-identity.hold-back.ts',
+      },
+    ],
   },
 ]
 
@@ -143,7 +97,7 @@ function explainRecount(run: Run, { node, id: crashId }: EventOf<'crash'>) {
     .filter(({ id, src, dest }) => id > crashId && dest === node && run.nodes.includes(src))
   const reminder = heard.find(mayCarryAdd)
   if (!reminder || reminder.id < later.arrival.id) return undefined
-  // A repair may wait to hear from its peers, so the last one to be heard from matters most.
+  // The first message from the last peer that the node heard from before the reminder.
   const stale = heard.findLast(
     (delivery) => delivery.id < reminder.id && heard.find(({ src }) => src === delivery.src) === delivery,
   )

@@ -1,10 +1,10 @@
-import { attack, type Challenge, listPairs, notMet } from '#challenges'
+import { attack, type Challenge, notMet } from '#challenges'
 import { fail, format, type Run } from '#checks'
 import { getStoreHistory } from '#stores'
 import { explainMissing } from './explain.ts'
 import { listWinners } from './model.ts'
 
-const { send, wait, partition } = attack
+const { send } = attack
 /** Two of these don't fit in one packet. */
 const writeLong = (key: string) => ({ type: 'write', key, value: `${'.'.repeat(700)}${key}` })
 const longX = writeLong('x')
@@ -31,25 +31,13 @@ export const challenges: Challenge[] = [
       url: 'https://www.cs.cornell.edu/home/rvr/papers/flowgossip.pdf',
     },
     attacks: () => [[send('n1', longX), send('n1', longY), send('n1', shortZ)]],
-    repair: {
-      fixes: [
-        {
-          advice:
-            "Once one of a writer's entries doesn't fit, leave out all of that writer's later entries too.",
-          program: 'repairs/skipped-entry.ts',
-        },
-      ],
-      // The packet fills up with another writer's entry, which the sender relays to a node that was cut off.
-      attacks: (nodes) =>
-        listPairs(nodes).map(([first, second]) => [
-          partition(...nodes.filter((node) => node !== first && node !== second)),
-          send(first, longX),
-          send(second, longY),
-          wait(1000),
-          send(second, shortZ),
-          wait(1000),
-        ]),
-    },
+    fixes: [
+      {
+        advice:
+          "Once one of a writer's entries doesn't fit, leave out all of that writer's later entries too.",
+        program: 'repairs/skipped-entry.ts',
+      },
+    ],
   },
 ]
 

@@ -7,7 +7,6 @@ import { readDesigns } from '../../../course/track/solutions.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { cachePath } from '../../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../../demos/compare/load.ts'
-import { listChallenges } from '../../../playground/challenges/list.ts'
 import { parseRunId } from '../../../report/run-id.ts'
 import { loadKnownMistakes } from '../../../rules/grader/known-mistakes.ts'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
@@ -109,10 +108,6 @@ async function completePlaceholder(syntax: string, current: string, cwd: string)
         candidates: [...listTasks(current), ...listSavedRuns(cwd), ...listPlanFiles(current, cwd)],
         allowsPaths: true,
       }
-    case 'challenge':
-      return offerWords(
-        (await listChallenges(loadTrack())).flatMap(({ spec }) => (spec.repair ? spec.slug : [])),
-      )
     case 'shell':
       return offerWords(shells)
     case 'comparison':

@@ -4,7 +4,6 @@ import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
-import { noWorkspaceMessage } from '../../../course/workspace/learner.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import { requireChallenge } from '../../../playground/challenges/prepare.ts'
 import { isPlanFilePath, readPlanFile } from '../../../playground/play/plan-file.ts'
@@ -35,13 +34,12 @@ export async function run(invocation: PlayInvocation): Promise<number> {
   ])
   const workspace = locateWorkspace(context.cwd)
   const shared = createServices(context, loadTrack(), workspace ?? { folder: context.cwd })
-  // The playground needs no workspace. Without one, a win isn't recorded, so there's nothing to repair.
+  // The playground needs no workspace. Without one, a win isn't recorded.
   const services = workspace ? shared.playground : { ...shared.playground, recordWin() {} }
   const playground = await load(services)
   return runTerminalUi(
     {
       ...shared,
-      ...(!workspace && { openRepair: rejectRepair }),
       playground: services,
       watchRecord: () => () => {},
     },
@@ -51,9 +49,6 @@ export async function run(invocation: PlayInvocation): Promise<number> {
     },
   )
 }
-
-const rejectRepair = () =>
-  Promise.reject(new UserError('no-workspace', `A repair needs a workspace. ${noWorkspaceMessage}`))
 
 /** The arguments are checked before the terminal is, and a challenge's search runs after both. */
 type SetupLoader = (services: PlaygroundServices) => PlaygroundSetup | Promise<PlaygroundSetup>

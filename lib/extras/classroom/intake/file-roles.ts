@@ -74,7 +74,7 @@ export function isTooling(file: NamedFile, reader: SourceReader): boolean {
   return !(isEntryPoint && handlesMessages)
 }
 
-/** The task number in the name of a workspace's copy of a challenge's program. See `repairFilePath`. */
+/** The task number in the name of a copy of a challenge's program. Releases up to 2.3.0 put those in the workspace. */
 export const findRepairedTask = (name: string) => /\/repairs\/(\d+\.\d+)-[^/]+$/.exec(name)?.[1]
 
 /** The tasks that a file or the folders around it are named after. If there are none, it might answer any task. */

@@ -40,7 +40,6 @@ export type ScreenRequest =
   | { kind: 'challenge'; task: Task; slug?: string | undefined; ownFile?: string | undefined }
   /** Selects the task's first challenge, if it has one. */
   | { kind: 'challenge-list'; task: Task | undefined }
-  | { kind: 'repair'; task: Task; slug: string }
   | ({ kind: 'open-gossip' } & PlainGossip)
 
 /** One row of a screen's keymap. The footer, the help, the action list and the key handler all read these rows. */

@@ -1,6 +1,5 @@
 import type { Task } from '../../../course/track/task.ts'
 import type { PlaybackAction } from '../../../render/viewer/playback.ts'
-import type { Challenge } from '../../../rules/grader/challenge.ts'
 import type { AppState } from '../store/state.ts'
 import type { KeyName } from './key-table.ts'
 import { bind, bindAction, bindPair, type Intent, type KeyBinding, type Keymap, unless } from './keymap.ts'
@@ -113,19 +112,9 @@ export const bindChallengeList = (task: Task | undefined) =>
   bind(
     'challenge',
     { kind: 'challenge-list', task },
-    'List the challenges: break programs, and repair them',
+    'List the challenges, in which you break programs',
     'challenges',
   )
-
-export function bindRepair(task: Task, { slug, repair }: Challenge, isBroken: boolean): KeyBinding {
-  const reason = repair
-    ? !isBroken && 'Break the program yourself first.'
-    : 'Only outages and mistakes have a repair.'
-  return unless(
-    reason,
-    bind('edit', { kind: 'repair', task, slug }, 'Repair your own copy of the program', 'repair'),
-  )
-}
 
 export const editDescription = 'Edit your program, then grade any changes'
 export const gradeDescription = 'Grade your program'

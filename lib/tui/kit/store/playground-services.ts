@@ -25,7 +25,7 @@ export type PlaygroundServices = {
   simulate(bundle: Bundle, plan: Plan): Promise<Trace>
   /** Reruns an attack with instrumentation, to get the code for its explanation. */
   recordAttack(bundle: Bundle, trace: Trace): Promise<CodeRecording>
-  /** Saves the winning plan too, for a repair or a later task to face. A win against a repair reopens it. */
+  /** Saves the winning plan too, for a later task to face. */
   recordWin(task: Task, challenge: ChallengeState, plan: Plan): void
 }
 
@@ -56,10 +56,7 @@ export type PlaygroundSetup = {
   challenge?: ChallengeState | undefined
 }
 
-export type ChallengeState = Omit<PreparedChallenge, 'solution' | 'par'> & {
-  /** Both are absent when the learner attacks their repair, which may be unbreakable. */
-  solution?: Plan
-  par?: number
+export type ChallengeState = PreparedChallenge & {
   /** The learner's program, for the task's other challenges. */
   ownFile: string | undefined
   /** Set for one of our programs, if the learner may read it. */

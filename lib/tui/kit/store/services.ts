@@ -16,8 +16,6 @@ import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { TableProgram, TableRun } from '../../../demos/table-run.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
-import type { RepairResult } from '../../../playground/repair/check-repair.ts'
-import type { OpenRepairOptions, Repair } from '../../../playground/repair/open-repair.ts'
 import type { Ending } from '../../../render/print/ending-text.ts'
 import type { LoadedProblem } from '../../../render/print/task-overview.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'
@@ -120,14 +118,6 @@ export type TuiServices = {
   /** Resolves when the editor exits, to whether the file changed. */
   openEditor(file: string, line?: number): Promise<boolean>
   listChallenges(): Promise<ListedChallenge[]>
-  /** Makes the learner's copy of a challenge's program if it's missing. */
-  openRepair(task: Task, slug: string, options?: OpenRepairOptions): Promise<Repair>
-  /** Records the outcome. Rejects soon after `signal` aborts. */
-  checkRepair(
-    repair: Repair,
-    signal: AbortSignal,
-    onProgress: (result: RepairResult) => void,
-  ): Promise<RepairResult>
   playground: PlaygroundServices
   clock: TuiClock
 }

@@ -26,8 +26,6 @@ export type AppStore = {
     /** The session's `unfinishedViews` changed. */
     overflow: []
     suspend: []
-    /** A challenge's winning attack was saved. */
-    win: []
   }>
 }
 

@@ -1,6 +1,6 @@
 import { addStatuses } from '../../../render/print/challenge-list.ts'
 import { bind, type Keymap } from '../../kit/keys/keymap.ts'
-import { appKeys, back, bindRepair, bindSelection } from '../../kit/keys/shared-bindings.ts'
+import { appKeys, back, bindSelection } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { listTrackEntries } from '../track/state.ts'
 import { type ChallengesState, challengesSlot } from './state.ts'
@@ -17,7 +17,6 @@ export function getChallengesKeymap(screen: ChallengesState, state: AppState): K
       'Play this challenge',
       'play',
     ),
-    bindRepair(entry.task, entry.spec, entry.status !== 'unbroken'),
   ]
   return {
     bindings: [

@@ -1,9 +1,7 @@
 import { formatExactTime } from '../../../common/format.ts'
-import { listActions, type TimedAction } from '../../../playground/play/actions.ts'
-import { listClusterPauses } from '../../../playground/play/cluster-pause.ts'
+import { listActions } from '../../../playground/play/actions.ts'
 import { describeAction, formatBody } from '../../../render/format/actions.ts'
 import { sanitize } from '../../../render/format/text.ts'
-import { formatWait } from '../../../render/wording/challenge-wording.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { Theme } from '../../kit/hooks/use-theme.ts'
 import { getClock, type PlayState } from './state.ts'
@@ -16,30 +14,13 @@ export function listUserActions(play: PlayState) {
   )
 }
 
-/** A pause of the whole cluster is one row, instead of two for each node. */
-function describeUserActions(play: PlayState, count: number) {
-  const { nodes } = play.plan
-  const pauses = listClusterPauses(play.plan)
-  const findPause = ({ at, action: { kind } }: TimedAction) =>
-    pauses.find(({ from, to }) => (kind === 'pause' && at === from) || (kind === 'resume' && at === to))
-  return listUserActions(play)
-    .filter((row) => !findPause(row) || (row.action.kind === 'pause' && row.action.node === nodes[0]))
-    .slice(-count)
-    .map((row) => {
-      const pause = findPause(row)
-      const text = pause
-        ? `Pause every node for ${formatWait(pause.to - pause.from)}`
-        : describeAction(row.action, nodes)
-      return { ...row, text }
-    })
-}
-
 /** The last `count` actions, oldest first, each request with its reply. */
 export function listActionLines(play: PlayState, { paint, symbols }: Theme, count = 500): string[] {
   const operations = play.viewer?.network.index.operations ?? []
-  const rows = describeUserActions(play, count)
+  const rows = listUserActions(play).slice(-count)
   const timeWidth = Math.max(8, ...rows.map(({ at }) => formatExactTime(at).length))
-  return rows.map(({ at, action, text }) => {
+  return rows.map(({ at, action }) => {
+    const text = describeAction(action, play.plan.nodes)
     const line = `${paint('quiet', formatExactTime(at).padStart(timeWidth))}  ${sanitize(text)}`
     if (action.kind !== 'request') return line
     const operation = operations.find(

@@ -3,16 +3,8 @@ import { listActions } from '../../../playground/play/actions.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { MoveKind } from '../../../rules/grader/challenge.ts'
 import { truncatePlan } from '../../../rules/scenarios/live-plan.ts'
-import {
-  bind,
-  bindAction,
-  hide,
-  type KeyBinding,
-  unavailable,
-  unless,
-  withoutKey,
-} from '../../kit/keys/keymap.ts'
-import { bindChallengeList, bindRepair } from '../../kit/keys/shared-bindings.ts'
+import { bind, bindAction, hide, type KeyBinding, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { bindChallengeList } from '../../kit/keys/shared-bindings.ts'
 import type { ChallengeState } from '../../kit/store/playground-services.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { trackSlot } from '../track/state.ts'
@@ -65,9 +57,8 @@ export function listChallengeBindings(state: AppState, play: PlayState): KeyBind
   const { challenges = [] } = play.grader
   const unsolved = challenges.filter(({ slug }) => !play.challenge?.solved.includes(slug))
   const others = unsolved.filter((other) => other !== play.challenge?.spec)
-  const isOnRepair = play.challenge?.program.kind === 'repair'
   const isSolved = hasWon || others.length === unsolved.length
-  const suggestsNext = !isOnRepair && others.length > 0 && isSolved
+  const suggestsNext = others.length > 0 && isSolved
   const showIf = (isShown: boolean, binding: KeyBinding) => (isShown ? binding : hide(binding))
   const { task, challenge } = play
   const next = challenges.length > 1 && cycle(challenges, challenge?.spec, 1)
@@ -83,37 +74,19 @@ export function listChallengeBindings(state: AppState, play: PlayState): KeyBind
     "Try this task's next challenge",
     'next challenge',
   )
-  const repair =
-    challenge?.spec.repair &&
-    confirmDiscard(
-      play,
-      'Open the repair',
-      bindRepair(task, challenge.spec, challenge.solved.includes(challenge.spec.slug)),
-    )
-  const hint = bind(
-    'hint',
-    send({ kind: 'play-hint' }),
-    hasWon && repair ? 'Reveal the fix' : 'Show the hint',
-    'hint',
-  )
+  const offersFix = hasWon && challenge?.spec.fixes !== undefined
+  const fix = bind('hint', send({ kind: 'play-hint' }), 'Reveal the fix', 'show fix')
+  const hint = bind('hint', send({ kind: 'play-hint' }), 'Show the hint', 'hint')
   const openOther = next || !trackSlot.find(state) ? openNext : bindChallengeList(task)
-  const wait = bindAction(
-    send({ kind: 'play-picker', picker: { kind: 'wait', index: 0 } }),
-    'Wait out a timeout',
-    'wait',
-  )
   const retry = bindAction(send({ kind: 'play-retry' }), 'Retry the challenge', 'retry')
-  const solution = unless(
-    !challenge?.solution && 'There is no solution to show.',
-    bindAction(send({ kind: 'play-solution', isAnimated }), 'Show me a solution'),
-  )
+  const solution = bindAction(send({ kind: 'play-solution', isAnimated }), 'Show me a solution')
   return [
-    ...(repair ? [hasWon ? repair : withoutKey(repair)] : []),
     showIf(!getVerdict(play) && !hasError(play), check),
-    showIf(!hasWon && play.feedback?.kind !== 'hint', hint),
+    offersFix
+      ? showIf(play.feedback?.kind !== 'fix', fix)
+      : showIf(!hasWon && play.feedback?.kind !== 'hint', hint),
     showIf(suggestsNext, confirmDiscard(play, 'Go to another challenge', openOther)),
     showIf(hasWon, confirmDiscard(play, 'Start over', retry)),
-    ...(isOnRepair ? [showIf(!hasWon, wait)] : []),
     confirmDiscard(play, 'Play the solution', solution),
   ]
 }

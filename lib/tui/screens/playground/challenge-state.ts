@@ -3,19 +3,14 @@ import { locateFailure } from '../../../analysis/propagation/failure.ts'
 import { judgeChallenge } from '../../../playground/challenges/judge.ts'
 import {
   addRecovery,
-  countMoves,
   createChallengePlan,
   getRecoveryMs,
   getVerdictTime,
 } from '../../../playground/challenges/rules.ts'
-import type { Repair } from '../../../playground/repair/open-repair.ts'
 import { type RunViewerState, selectValue } from '../../../render/viewer/viewer-state.ts'
-import { describeFixes } from '../../../render/wording/challenge-wording.ts'
 import type { CheckResult } from '../../../report/report.ts'
 import { Run } from '../../../rules/checks/run.ts'
-import type { Bundle } from '../../../runtime/program/source-location.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
-import type { ChallengeState, PlaygroundSetup } from '../../kit/store/playground-services.ts'
+import type { ChallengeState } from '../../kit/store/playground-services.ts'
 import { applyWhyAction, type WhyAction, type WhyState } from '../../kit/store/why-state.ts'
 import {
   getActionsKey,
@@ -93,7 +88,6 @@ export function reduceChallenge(play: PlayState, action: ChallengeAction): PlayS
       return { ...next, at: next.plan.until, reached: next.plan.until }
     }
     case 'play-solution': {
-      if (solution === undefined) return play
       const at = action.isAnimated ? start.until : solution.until
       const demo = { ...challenge, result: undefined, isJudging: true, isDemo: true }
       return {
@@ -124,64 +118,10 @@ function appendRecovery(play: PlayState, challenge: ChallengeState): PlayState {
   }
 }
 
-function getHint(play: PlayState, { spec, program }: ChallengeState): PlayFeedback {
-  if (spec.repair && getVerdict(play)?.kind === 'won') return { kind: 'fix', text: describeFixes(spec) }
-  // The challenge's own hint is about the original program.
-  const text =
-    program.kind === 'repair'
-      ? 'What does your fix wait for, count or forget? Type :wait to outlast a timeout.'
-      : `${spec.hint} (:show plays a solution.)`
-  return { kind: 'hint', text }
-}
-
-/** A longer attack is mostly waiting, so it opens at its verdict. */
-const maxAnimatedMs = 30_000
-
-/** Plays an attack on the learner's repair. They can then take over, as with one of our solutions. */
-export function watchAttack(
-  repair: Repair,
-  { plan, bundle }: { plan: Plan; bundle: Bundle },
-  canAnimate: boolean,
-): PlaygroundSetup {
-  const isPlaying = canAnimate && plan.until <= maxAnimatedMs
-  const setup = attackRepair(repair, bundle)
-  return {
-    ...setup,
-    plan,
-    at: isPlaying ? setup.at : plan.until,
-    isPlaying,
-    challenge: { ...setup.challenge, solution: plan, par: countMoves(plan), isJudging: true, isDemo: true },
-  }
-}
-
-/** Sets up the challenge on the learner's repair. */
-export function attackRepair(
-  { task, grader, spec, file }: Repair,
-  bundle: Bundle,
-): PlaygroundSetup & { challenge: ChallengeState } {
-  const plan = createChallengePlan(grader, spec)
-  return {
-    task,
-    grader,
-    plan,
-    at: plan.until,
-    ownFile: file,
-    referenceFile: file,
-    isReference: false,
-    isStub: false,
-    isPlaying: false,
-    hasTraffic: false,
-    challenge: {
-      spec,
-      program: { kind: 'repair', file },
-      bundle,
-      ownFile: undefined,
-      listing: undefined,
-      solved: [spec.slug],
-      isJudging: false,
-      isDemo: false,
-    },
-  }
+function getHint(play: PlayState, { spec }: ChallengeState): PlayFeedback {
+  if (spec.fixes && getVerdict(play)?.kind === 'won')
+    return { kind: 'fix', text: spec.fixes.map(({ advice }) => advice).join(' ') }
+  return { kind: 'hint', text: `${spec.hint} (:show plays a solution.)` }
 }
 
 /** While an attack is being watched, the clock runs faster after the last action. */

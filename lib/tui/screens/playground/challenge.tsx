@@ -19,34 +19,30 @@ export function formatChallengeTitle(
   { play: { task }, challenge: { program, spec, solved } }: ChallengeProps,
   { symbols }: Theme,
 ): string {
-  if (program.kind === 'repair') return `Challenge${symbols.separator}break your repair of ${task.number}`
   const owner = { own: 'your', solution: 'our', example: 'a flawed' }[program.kind]
   const flag = solved.includes(spec.slug) ? ` ${symbols.challenge}` : ''
   return `Challenge${flag}${symbols.separator}break ${owner} ${task.number}`
 }
 
 export function formatScore({ play, challenge }: ChallengeProps, { symbols }: Theme): string {
-  const par = challenge.par === undefined ? '' : `${symbols.separator}par ${challenge.par}`
-  return `moves ${countMoves(play.plan)}${par}`
+  return `moves ${countMoves(play.plan)}${symbols.separator}par ${challenge.par}`
 }
 
 /** The goal and the rules or, after a win, what happened and why. */
 export function ChallengeBrief({ play, challenge }: ChallengeProps) {
   const { paint, symbols } = useTheme()
   const isScreenReader = useIsScreenReaderEnabled()
-  const { spec, isDemo, program } = challenge
-  const isRepair = program.kind === 'repair'
+  const { spec, isDemo } = challenge
   const verdict = getVerdict(play)
   const renderWin = (moves: number, message: string) => {
     const score = describeMoveCount(moves)
-    const winner = isRepair ? 'The attack' : 'Our solution'
     const changes = play.history.length > 0 ? ', with your changes,' : ''
     const title = isDemo
-      ? paint('strong', `${winner}${changes} wins ${score}.`)
+      ? paint('strong', `Our solution${changes} wins ${score}.`)
       : paint('fresh', `${symbols.passed} Broken ${score}.`)
     const source = spec.source ? [`${spec.source.title}: ${paint('accent', spec.source.url)}`] : []
-    // The lesson describes the original program. Where a repair follows, Why needs its rows for the code to repair.
-    const hasLesson = !isRepair && !(spec.repair && play.tab === 'Why')
+    // For a buggy program of ours, Why needs its rows for the faulty code.
+    const hasLesson = !(spec.program && play.tab === 'Why')
     return [`${title} ${sanitize(message)}`, ...(hasLesson ? [spec.lesson, ...source] : [])]
   }
   const paragraphs =
@@ -79,8 +75,6 @@ export function suggestChallengeAction({ play, challenge }: ChallengeProps): str
   if (play.tab === 'Program') return 'Read the program, and then press tab to attack it.'
   if (getClock(play) < play.reached - 1) return 'Rewound. A new action replaces the later ones.'
   const last = listUserActions(play).at(-1)
-  if (last === undefined && challenge.program.kind === 'repair')
-    return 'A win reopens your repair. Type :wait to outlast its timeouts, which is free.'
   if (last === undefined)
     return `Each fault is a move, and par is our best score. Requests are free. ${spec.note ?? ''}`.trim()
   const elapsedMs = getClock(play) - last.at

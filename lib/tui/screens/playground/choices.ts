@@ -1,9 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatOffset, formatSkew } from '../../../common/format.ts'
-import { largeSkewsMs, longWaitsMs, pausesMs } from '../../../playground/challenges/attack-actions.ts'
-import { canPauseCluster } from '../../../playground/play/cluster-pause.ts'
 import { describeAction, formatBody, formatLatency, formatPercent } from '../../../render/format/actions.ts'
-import { describeFailedSearch, formatWait } from '../../../render/wording/challenge-wording.ts'
+import { describeFailedSearch } from '../../../render/wording/challenge-wording.ts'
 import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import type { Intent, KeyBinding } from '../../kit/keys/keymap.ts'
@@ -21,8 +19,6 @@ export type PickerContent = { title: string; caption?: string; choices: PickerCh
 
 const lossProbabilities = [0.1, 0.3, 0.5, 0.9, 1, 0]
 const skewsMs = [60_000, 10_000, 1000, 100, -100, -1000, -10_000, -60_000]
-const repairSkewsMs = [...skewsMs, ...largeSkewsMs.flatMap((ms) => [ms, -ms])]
-const shortWaitsMs = [10, 100]
 const latencies: Latency[] = [
   ...[1000, 500, 100, 10].map((ms): Latency => ({ kind: 'constant', ms })),
   { kind: 'uniform', min: 10, max: 1000 },
@@ -92,23 +88,6 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         choices: [
           { label: picker.label, intent: picker.intent },
           { label: 'Save the plan first', intent: requestSave(play) },
-        ],
-      }
-    case 'wait':
-      return {
-        title: 'Let time pass',
-        ...(canPauseCluster(play.plan) && {
-          caption: 'Clocks keep running in a pause, and overdue timers fire when it ends.',
-        }),
-        choices: [
-          ...[...shortWaitsMs, ...longWaitsMs].map((ms) => ({
-            label: `Run for ${formatWait(ms)}`,
-            intent: send({ kind: 'play-wait', ms }),
-          })),
-          ...(canPauseCluster(play.plan) ? pausesMs : []).map((ms) => ({
-            label: `Pause every node for ${formatWait(ms)}`,
-            intent: send({ kind: 'play-pause-cluster', ms }),
-          })),
         ],
       }
     case 'request':
@@ -198,7 +177,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
     case 'skew':
       return {
         title: `Skew the clock of ${node}`,
-        choices: (challenge?.program.kind === 'repair' ? repairSkewsMs : skewsMs).map((stepMs) => ({
+        choices: skewsMs.map((stepMs) => ({
           label: describeSkew(stepMs, getFaults(play).clockOffsets[node] ?? 0),
           intent: toIntent({ kind: 'clock-step', node, stepMs }),
         })),

@@ -109,7 +109,6 @@ export function createWinRecorders(store: AppStore) {
   function record({ task, challenge }: PlayState, plan: Plan): void {
     if (challenge === undefined) return
     playground.recordWin(task, challenge, plan)
-    store.events.emit('win')
     refreshProgress(store)
   }
   const notifyError = (error: unknown) => store.notify(formatError(error))
@@ -141,11 +140,8 @@ export function createWinRecorders(store: AppStore) {
           play.plan,
         )
         const isWon = verdict.kind === 'won'
-        // Every win against a repair is replayed from then on, so a running clock mustn't add one each second.
-        const isSaved =
-          challenge.program.kind === 'repair' && challenge.winningActions === getActionsKey(play)
         // The learner may have moved on in the meantime, but the win still counts.
-        if (isWon && !isSaved) record(play, plan)
+        if (isWon) record(play, plan)
         const isSameChallenge = getPlay()?.challenge.bundle === challenge.bundle
         if (!signal.aborted)
           store.dispatch(send({ kind: 'play-foreseen', actions: getActionsKey(play), isWon }))

@@ -3,7 +3,7 @@ import type { Body } from '../../../simulator/protocol/message.ts'
 import type { Intent } from '../../kit/keys/keymap.ts'
 
 export type ListPicker = { index: number } & (
-  | { kind: 'stub' | 'unbroken' | 'wait' | 'request' | 'message' | 'loss' | 'latency' | 'skew' | 'link' }
+  | { kind: 'stub' | 'unbroken' | 'request' | 'message' | 'loss' | 'latency' | 'skew' | 'link' }
   /** Asks before `intent` discards the learner's actions. */
   | { kind: 'leave'; label: string; intent: Intent }
   | { kind: 'partition'; side: string[] }

@@ -1,6 +1,5 @@
 import { UserError } from '../../../common/user-error.ts'
 import { completeRequest, findBrokenRule } from '../../../playground/challenges/rules.ts'
-import { pauseCluster } from '../../../playground/play/cluster-pause.ts'
 import { listRequests, sendRequest } from '../../../playground/play/requests.ts'
 import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../../render/viewer/live-viewer.ts'
 import type { PlaybackAction } from '../../../render/viewer/playback.ts'
@@ -42,7 +41,6 @@ export type PlayAction =
   | { kind: 'play-picker'; picker: Picker | undefined }
   | { kind: 'play-program'; isReference: boolean }
   | { kind: 'play-pause' }
-  | { kind: 'play-wait' | 'play-pause-cluster'; ms: number }
   | { kind: 'play-traffic' | 'play-undo' | 'play-reload' | 'play-pick-message' | 'play-next-message' }
   | { kind: 'play-skip' | 'play-speed' | 'play-node' | 'play-value' | 'play-tab'; by: 1 | -1 }
   | EditorAction
@@ -143,10 +141,6 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       return stepClock(paused, action.by)
     case 'play-skip':
       return moveClock(paused, getClock(play) + action.by * skipMs)
-    case 'play-wait':
-      return moveClock({ ...paused, picker: undefined }, getClock(play) + action.ms)
-    case 'play-pause-cluster':
-      return act(paused, (plan) => pauseCluster(plan, action.ms))
     case 'play-speed':
       return { ...play, speed: Math.max(minSpeed, Math.min(maxSpeed, play.speed * 2 ** action.by)) }
     case 'play-node':

@@ -7,7 +7,7 @@ import type { AppState, ScreenState } from '../../kit/store/state.ts'
 import { type RunAction, reduceRun } from './reduce.ts'
 import type { RunState } from './state.ts'
 
-/** A run that isn't the open task's result: its problem, one of our programs, a repair, a saved failure or a Maelstrom test. */
+/** A run that isn't the open task's result: its problem, one of our programs, a saved failure or a Maelstrom test. */
 export type RunScreenState = {
   run: RunState
   title: string

@@ -7,12 +7,11 @@ import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { createCapturingContext } from '../../../cli/harness/context.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
-import { bundleOrThrow } from '../../../runtime/sandbox/harness.ts'
 import { renderApp } from '../../render.tsx'
 import { inspect } from '../../start-session.ts'
 
-/** Wins a challenge in an 80×24 UI, and waits for the code. It defaults to our attack, on the challenge's own program. */
-export async function openWin(slug: string, moves?: Attack, file?: string) {
+/** Wins a challenge in an 80×24 UI, and waits for the code. It defaults to our attack. */
+export async function openWin(slug: string, moves?: Attack) {
   const shipped = shippedChallenges.find(({ challenge }) => challenge.slug === slug)
   assert(shipped)
   const folder = createTempDir({})
@@ -20,12 +19,11 @@ export async function openWin(slug: string, moves?: Attack, file?: string) {
   const { playground } = createServices(context, loadTrack(), { folder })
   const setup = await playground.loadChallenge(shipped.task, { slug, signal: context.signal })
   assert(setup.challenge)
-  const bundle = file ? await bundleOrThrow(file) : setup.challenge.bundle
+  const { bundle } = setup.challenge
   const simulate = (plan: Plan) => playground.simulate(bundle, plan)
   const plan = moves ? (await playAttack({ ...shipped, simulate }, moves)).plan : setup.challenge.solution
-  assert(plan)
   const recordWin = vi.fn()
-  const won = { ...setup, challenge: { ...setup.challenge, bundle }, plan, at: plan.until }
+  const won = { ...setup, plan, at: plan.until }
   const { session, press } = await renderApp({
     listChallenges: async () => [{ task: shipped.task, spec: shipped.challenge, group: 'mistake' }],
     playground: { ...playground, recordWin, loadChallenge: async () => won },

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createServices } from '../../../../lib/cli/tui-services/services.ts'
@@ -7,11 +7,9 @@ import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
 import { solutionFile, solutionsFolder } from '../../../../lib/course/track/solutions.ts'
 import { appendEntry } from '../../../../lib/course/workspace/journal.ts'
 import { getTaskProgress, readProgress } from '../../../../lib/course/workspace/progress.ts'
-import { ensureRepairFile } from '../../../../lib/course/workspace/repair-file.ts'
 import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
 import { showScreen } from '../../../../lib/tui/app/screens.ts'
 import { getKeys } from '../../../../lib/tui/kit/keys/keymap.ts'
-import { typingPauseMs } from '../../../../lib/tui/kit/store/watch-saves.ts'
 import { listMessages } from '../../../../lib/tui/screens/playground/clock.ts'
 import {
   getActionsKey,
@@ -21,12 +19,10 @@ import {
   isTraceCurrent,
   type PlayState,
 } from '../../../../lib/tui/screens/playground/state.ts'
-import { isChecking } from '../../../../lib/tui/screens/repair/state.ts'
 import { createCapturingContext } from '../../../cli/harness/context.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createDirWithWorkspace } from '../../../cli/workbench.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
-import { readAttempt } from '../../../playground/repair/attempts.ts'
 import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { inspect, toKeys } from '../../start-session.ts'
@@ -147,9 +143,10 @@ describe.each(shippedChallenges)('$name', ({ name, challenge }) => {
 
     const screen = await perform('g')
     expect(getVerdict(getPlay()), screen).toMatchObject({ kind: 'won', moves: getPlay().challenge?.par })
-    expect(challenge.repair ? await perform('tab') : screen).toContain(challenge.lesson)
+    expect(challenge.program ? await perform('tab') : screen).toContain(challenge.lesson)
     expect(listSolved()).toEqual([challenge.slug])
-    for (const { advice } of challenge.repair?.fixes ?? []) {
+    for (const { advice } of challenge.fixes ?? []) {
+      expect(screen).toContain('h show fix')
       expect(screen).not.toContain(advice)
       expect(await perform('h')).toContain(advice)
     }
@@ -287,102 +284,6 @@ it('saves a win that is still being judged when the learner leaves', async () =>
   expect(listSolved()).toEqual(['fire-and-forget'])
 })
 
-it('repairs an outage: checks each save, shows the new attack, and records the repair', async () => {
-  const { perform, press, session, workspace, task, getPlay, waitUntil, clock } =
-    await openChallenge('4.2 zombie')
-  const ownProgram = readFileSync(taskFilePath(workspace, task), 'utf8')
-  await perform(`${solutions['4.2 zombie']} g`)
-  await press('e')
-  const getRepair = () => inspect(session).repair
-  const check = async (source?: string) => {
-    const { revision = 0, repair } = getRepair() ?? {}
-    clock.advance(typingPauseMs)
-    if (source && repair) writeFileSync(repair.file, source)
-    await waitUntil(() => {
-      const open = getRepair()
-      return open && (source === undefined || open.revision > revision) && !isChecking(open)
-    })
-    return collapseWhitespace(await press())
-  }
-  const readShipped = (name: string) =>
-    readFileSync(path.join(solutionsFolder(task), 'repairs', name), 'utf8')
-
-  expect(await check()).toContain('Your attack still breaks your copy')
-  expect(await check('export default (')).toContain("Your copy doesn't build")
-  expect(await check(readShipped('zombie.half.ts'))).toMatch(
-    /survives your attack.*passes task 4.2.*search broke it in 2 moves/,
-  )
-  expect(await perform('w')).toContain('The attack wins in 2 moves')
-  expect(getPlay().challenge?.program.kind).toBe('repair')
-  // A save leaves the attack open, and is checked on return.
-  clock.advance(typingPauseMs)
-  writeFileSync(getRepair()?.repair.file ?? '', readShipped('zombie.ts'))
-  await waitUntil(() => getRepair()?.isStale)
-  expect(inspect(session).screen).toBe('play')
-  await press('esc')
-  expect(await check()).toMatch(/isn't a proof.*Repaired/)
-  expect(await press()).not.toContain('The fix')
-  expect(await press('h')).toContain('The fix')
-  expect(await press('esc')).toMatch(/The deleted element returns +repaired/)
-  await press('e')
-  await check()
-  await check(readShipped('zombie.half.ts'))
-  // Only a win or a save calls for another check.
-  const revision = getRepair()?.revision ?? 0
-  await perform('w')
-  await press('esc')
-  expect(getRepair()?.revision).toBe(revision)
-  // A save may be Git's, so only a requested check takes the repair away, or restores a deleted copy.
-  expect(getTaskProgress(readProgress(workspace), task).repairs).toEqual(['zombie'])
-  await press('g')
-  await check()
-  const copy = getRepair()?.repair.file ?? ''
-  clock.advance(typingPauseMs)
-  rmSync(copy)
-  await waitUntil(() => getRepair()?.error)
-  expect(existsSync(copy)).toBe(false)
-  expect(await press('esc')).toMatch(/The deleted element returns +broken/)
-  expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(ownProgram)
-})
-
-it('reopens a repair that the learner breaks, and replays that attack from then on', async () => {
-  const { perform, press, session, workspace, task, getPlay, waitUntil } = await openChallenge('4.2 zombie')
-  await perform(`${solutions['4.2 zombie']} g`)
-  const copy = ensureRepairFile(workspace, task, 'zombie', solutionFile(task))
-  // This takes one more pause than our search makes.
-  const purge = 'let days = 0; node.every(864e5, () => { if (++days === 4) tombstones.clear() })'
-  const source = readAttempt(task, 'zombie', { edits: { "node.on('read'": `${purge}; node.on('read'` } })
-  writeFileSync(copy, source)
-  const getRepair = () => inspect(session).repair
-  const checkAfter = async (key: string) => {
-    await press(key)
-    await waitUntil(() => {
-      const open = getRepair()
-      return open && !isChecking(open)
-    })
-  }
-  const listRepaired = () => getTaskProgress(readProgress(workspace), task).repairs
-  await checkAfter('e')
-  expect(listRepaired()).toEqual(['zombie'])
-
-  await perform('a send:0 wait:1 b enter send:1')
-  const moves = getActionsKey(getPlay())
-  writeFileSync(copy, `${source}\n`)
-  await waitUntil(() => getRepair()?.isStale)
-  await perform('a esc :repair esc')
-  expect(getActionsKey(getPlay())).toBe(moves)
-
-  expect(await perform(':wait end enter')).toMatch(/ pause .*365 d \+ .* resume/)
-  await perform(`${':wait end enter '.repeat(3)}g`)
-  expect([getVerdict(getPlay())?.kind, listRepaired()]).toEqual(['won', []])
-  await checkAfter('esc')
-  expect(getRepair()?.result).toMatchObject({
-    replay: { verdict: { kind: 'won' } },
-    search: { kind: 'not-found' },
-  })
-  expect(listRepaired()).toEqual([])
-})
-
 it("replays the learner's attack in the debrief of the task that answers it", async () => {
   const { perform, cwd, workspace } = await openChallenge('1.2 split-tree')
   const next = resolveTask('1.3', { cwd })
@@ -390,33 +291,6 @@ it("replays the learner's attack in the debrief of the task that answers it", as
   await perform(`${solutions['1.2 split-tree']} g`)
   const { stdout } = await runWorkbench(['grade', '1.3'], { cwd })
   expect(collapseWhitespace(stdout)).toContain('Your attack on 1.2 now fails. Every live node got every')
-})
-
-it('repairs on the command line, and never replaces the copy', async () => {
-  const { perform, cwd, workspace, task } = await openChallenge('1.5 fire-and-forget')
-  const repair = () => runWorkbench(['repair', 'fire-and-forget'], { cwd })
-  expect(await repair()).toMatchObject({ code: 2, stderr: expect.stringContaining('Break the program') })
-  await perform(`${solutions['1.5 fire-and-forget']} g`)
-  expect(await repair()).toMatchObject({
-    code: 1,
-    stdout: expect.stringMatching(/still breaks.*fails task 1\.5\n\S.*partitioned.*node\.send\(neighbor/s),
-  })
-  const hinted = await runWorkbench(['repair', 'fire-and-forget', '--hint'], { cwd })
-  expect(hinted).toMatchObject({ code: 0, stdout: expect.stringContaining('anti-entropy') })
-
-  const copy = path.join(workspace.folder, 'repairs', '1.5-fire-and-forget.ts')
-  const install = (name: string) => copyFileSync(path.join(solutionsFolder(task), 'repairs', name), copy)
-  install('fire-and-forget.half.ts')
-  const [, suggested = ''] = /npx workbench (replay .+)/.exec((await repair()).stdout) ?? []
-  expect(await runWorkbench(suggested.split(' '), { cwd })).toMatchObject({
-    code: 1,
-    stdout: expect.stringContaining('meets the goal'),
-  })
-  install('fire-and-forget.ts')
-  expect((await repair()).code).toBe(0)
-  expect(JSON.parse((await runWorkbench(['list', '--challenges', '--json'], { cwd })).stdout)).toContainEqual(
-    expect.objectContaining({ slug: 'fire-and-forget', status: 'repaired' }),
-  )
 })
 
 it.each([

@@ -1,9 +1,6 @@
-import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { attack } from '../../../../lib/playground/challenges/attack-actions.ts'
-import { createTempDir } from '../../../cli/workbench.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
-import { readProgram } from '../../../support/program-files.ts'
 import { openWin } from './first-screen.ts'
 import { getSloppyAttack } from './sloppy-attacks.ts'
 
@@ -59,9 +56,9 @@ const causes: Record<string, { ours: RegExp; sloppy: RegExp; code: RegExp }> = {
   },
 }
 
-const repairable = shippedChallenges.flatMap(({ challenge }) => (challenge.repair ? challenge : []))
+const withBuggyProgram = shippedChallenges.flatMap(({ challenge }) => (challenge.program ? challenge : []))
 
-describe.each(repairable)('the first screen after a win of $slug', ({ slug }) => {
+describe.each(withBuggyProgram)('the first screen after a win of $slug', ({ slug }) => {
   it.each(['ours', 'sloppy'] as const)('shows the cause and its code (%s)', async (kind) => {
     const { screen } = await openWin(slug, kind === 'sloppy' ? getSloppyAttack(slug) : undefined)
     for (const part of [kind, 'code'] as const)
@@ -69,16 +66,10 @@ describe.each(repairable)('the first screen after a win of $slug', ({ slug }) =>
   })
 })
 
-it('shows the stale gossip that breaks a repair that waits to hear from every peer', async () => {
-  const { send, waitForSend, restart } = attack
-  const source = readProgram('repairs/5.5-waits-for-any-gossip')
-  const file = path.join(createTempDir({ 'repair.ts': source }), 'repair.ts')
+it('shows the stale gossip that a restarted node gets', async () => {
+  const { send, wait, restart } = attack
   const add = (delta: number) => send('n1', { type: 'add', delta })
-  const { screen } = await openWin(
-    'reused-identity',
-    [add(10), waitForSend('n1'), restart('n1'), add(3)],
-    file,
-  )
+  const { screen } = await openWin('reused-identity', [add(10), wait(505), restart('n1'), add(3)])
   expect(screen).toMatch(/increments=\{\}.*\n.*n3 sent this message before it had counted the add of 10/)
 })
 
