@@ -27,9 +27,7 @@ it("skips the heavy runs of an incorrect program, and doesn't pass the checks th
     { ...options, file: mistakeFile(options.task, 'evicts-peers'), onEvent },
     runs,
   )
-  const light = options.grader.scenarios.filter(
-    ({ isHeavy, limit, seeds }) => !isHeavy && !limit && seeds !== 0,
-  )
+  const light = options.grader.scenarios.filter(({ isHeavy, limit }) => !isHeavy && !limit)
   expect(names).toEqual(light.map(({ name }) => name))
   expect(Object.fromEntries(report.checks.map(({ id, status }) => [id, status]))).toMatchObject({
     convergence: 'failed',
