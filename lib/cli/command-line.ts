@@ -1,7 +1,7 @@
 import { Command, CommanderError, type OptionValues } from 'commander'
 import { UserError } from '../common/user-error.ts'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
-import { commands, devCommands } from './commands.ts'
+import { commands, devCommands, removedCommands } from './commands.ts'
 import { formatExamples, formatOverview } from './help.ts'
 import { addOptions } from './options/add-options.ts'
 import { findCommand, listAliases } from './options/command-names.ts'
@@ -19,6 +19,7 @@ export async function runCommandLine(argv: string[], version: string, context: C
   // A pasted command may still start with the path to Maelstrom.
   if (/(^|[\\/])maelstrom$/.test(argv[0] ?? '') && argv[1] === 'test')
     return runCommandLine(argv.slice(1), version, context)
+  rejectRemovedCommand(argv)
 
   let exitCode = 0
   function register(parent: Command, definition: RunnableCommand): void {
@@ -45,13 +46,21 @@ export async function runCommandLine(argv: string[], version: string, context: C
   }
   try {
     if (!requested) await rejectWordBeforeCommand(program, argv)
-    await program.parseAsync(requested?.options.file ? insertFileFlag(argv) : argv, { from: 'user' })
+    await program.parseAsync(requested?.options.file ? await insertFileFlag(argv, context.cwd) : argv, {
+      from: 'user',
+    })
     return exitCode
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error
     // Commander has printed the help, the version or a usage error.
     return error.exitCode === 0 ? 0 : 2
   }
+}
+
+function rejectRemovedCommand(argv: string[]): void {
+  const name = argv.find((word) => word !== '--no-color' && word !== 'help') ?? ''
+  const advice = removedCommands.get(name)
+  if (advice) throw new UserError('removed-command', `\`${name}\` was removed. ${advice}`)
 }
 
 /** In `compute fanout`, the second word is the command. Commander would suggest `compare`, which resembles the first. */
@@ -65,13 +74,15 @@ async function rejectWordBeforeCommand(program: Command, argv: string[]): Promis
 }
 
 /** `grade 4.1 mine.js` is short for `grade 4.1 --file mine.js`. In `grade a.ts b.ts`, each file names its own task. */
-function insertFileFlag(argv: string[]): string[] {
+async function insertFileFlag(argv: string[], cwd: string): Promise<string[]> {
   const taskIndex = argv.findIndex((word) => word !== '--no-color') + 1
   const [task = '', file = ''] = argv.slice(taskIndex)
   const isSourceFile = (word: string) => /^[^-].*\.([cm]?[jt]s|go)$/i.test(word)
   const hasFlag = argv.some((word) => word.startsWith('--file'))
-  if (hasFlag || task.startsWith('-') || isSourceFile(task) || !isSourceFile(file)) return argv
-  return argv.toSpliced(taskIndex + 1, 0, '--file')
+  if (hasFlag || task.startsWith('-') || isSourceFile(task) || file === '') return argv
+  const { isProgramFolder } = await import('./options/task-argument.ts')
+  const isProgram = isSourceFile(file) || isProgramFolder(task, file, cwd)
+  return isProgram ? argv.toSpliced(taskIndex + 1, 0, '--file') : argv
 }
 
 function createProgram(version: string, context: CliContext): Command {

@@ -27,7 +27,8 @@ it("skips the heavy runs of an incorrect program, and doesn't pass the checks th
     { ...options, file: mistakeFile(options.task, 'evicts-peers'), onEvent },
     runs,
   )
-  expect(names).toEqual(['mesh-5', 'configured', 'partition', 'mid-exchange', 'generated'])
+  const light = options.grader.scenarios.filter(({ isHeavy, limit }) => !isHeavy && !limit)
+  expect(names).toEqual(light.map(({ name }) => name))
   expect(Object.fromEntries(report.checks.map(({ id, status }) => [id, status]))).toMatchObject({
     convergence: 'failed',
     configure: 'passed',

@@ -5,6 +5,7 @@ import {
   renderVerboseReport,
 } from '../../../lib/render/print/brief-report.ts'
 import type { Report } from '../../../lib/report/report.ts'
+import { updateAdvice } from '../../support/stored.ts'
 import { findOverflowingLines } from '../overflow.ts'
 import { brokenReport, createCheck, explainedReport, passedReport, violatedReport } from '../reports.ts'
 import { plainStyle } from '../style.ts'
@@ -15,7 +16,7 @@ const render = (report: Report, width = 80) =>
 it('explains the first failure and only names the others', () => {
   const second = createCheck('second', 'Second check', { status: 'failed', message: 'Hidden.' })
   const lines = render({ ...explainedReport, checks: [...violatedReport.checks, second] })
-  expect(lines.join('\n')).toMatchInlineSnapshot(`
+  expect(lines.join('\n'), updateAdvice).toMatchInlineSnapshot(`
     "✗ 1.1 Not yet: 2 of 4 required checks failed. (412 ms)
     gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts
 
@@ -63,3 +64,21 @@ it.each([renderBriefReport, renderFullReport, renderVerboseReport])(
     )
   },
 )
+
+it('leads from a verbose pass to our solution', () => {
+  expect(renderVerboseReport(passedReport, { ...plainStyle(80), base: '/' }).at(-1)).toContain(
+    'workbench solution 1.1',
+  )
+})
+
+it('says how to regrade a pass in another language', () => {
+  expect(render({ ...violatedReport, isStub: true, passedWith: './node' }).at(-1)).toMatch(/--file or --bin/)
+})
+
+it('suggests the calculator only to a learner who is tuning', () => {
+  const traffic = { measured: 33, limit: 30 } as NonNullable<Report['checks'][number]['traffic']>
+  const checks = [...violatedReport.checks, createCheck('cost', 'Cost', { status: 'failed', traffic })]
+  const renderTask = (task: string) => render({ ...violatedReport, task, checks }, 200).join('\n')
+  expect(renderTask('2.5')).toContain('workbench fanout 25 --latency 100')
+  expect(renderTask('1.1')).not.toContain('workbench fanout')
+})

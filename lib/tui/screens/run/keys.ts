@@ -15,6 +15,7 @@ import {
   type Keymap,
   unavailable,
   unless,
+  withHelp,
 } from '../../kit/keys/keymap.ts'
 import { bindSkipToAnswer } from '../../kit/keys/next-step.ts'
 import {
@@ -84,7 +85,10 @@ export function findProblemStep({ run, answer, nextStep }: RunScreenState): KeyB
   return answer && run.viewer?.isPlaying ? bindSkipToAnswer(sendToRun({ kind: 'seek', to: 'end' })) : nextStep
 }
 
-const nextNode = bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node')
+const nextNode = withHelp(
+  'Select the next node',
+  bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node'),
+)
 const closeOverlay = bind(
   'back',
   sendToRun({ kind: 'run-overlay', overlay: undefined }),
