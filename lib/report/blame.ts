@@ -52,3 +52,8 @@ function listStateMarks(picture: Picture): BlameMark[] {
       return []
   }
 }
+
+/** Where a time axis has its one cross: at the last mark, or else at the blamed event. */
+export function getBlameTime({ event, marks }: Blame): number | undefined {
+  return marks.length > 0 ? Math.max(...marks.map(({ at }) => at)) : event?.at
+}

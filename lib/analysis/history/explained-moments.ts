@@ -15,14 +15,16 @@ function listDecidingEvents({ explanation, blame }: ExplainedFailure): Explained
   )
 }
 
-/** The requests, replies and messages that the explanation shows. */
-export function listCitedMessages(
-  { trace, index }: NetworkView,
-  { explanation }: ExplainedFailure,
-): SentMessage[] {
-  return explanation.events.flatMap(({ eventId = -1 }) => {
-    const event = trace.events[eventId]
-    return (event && 'message' in event && index.sent[event.message]) || []
+/** The explanation's messages, without the writes that are only context. A count singles out no message. */
+export function listCitedMessages({ trace, index }: NetworkView, failure: ExplainedFailure): SentMessage[] {
+  if (failure.blame.event === undefined) return []
+  const deciding = listDecidingEvents(failure)
+  return failure.explanation.events.flatMap((explained) => {
+    const event = trace.events[explained.eventId ?? -1]
+    const message = event && 'message' in event ? index.sent[event.message] : undefined
+    if (message === undefined) return []
+    const isClientWrite = isClient(message.event.src) && isWrite(message.event.body)
+    return isClientWrite && !deciding.includes(explained) ? [] : message
   })
 }
 
@@ -59,27 +61,35 @@ export function addDecidingEvents(
     const states = markUnreadable(all[previous]?.states ?? [], network, at, id)
     all = all
       .toSpliced(previous + 1, 0, { at, id, event: { kind: 'explained', event }, states })
-      .filter((moment) => moment.id !== id || !retells(event, moment))
+      .flatMap((moment) => (moment.id === id ? removeRetold(moment, event) : moment))
   }
   return all
 }
 
-/** A history tells a request when it arrives, and a change together with its cause. */
+/** A history tells a request when it arrives, a read's reply with the read, and a change with its cause. */
 function findMomentId(
   { eventId = -1, at }: ExplainedEvent,
   { trace, index }: NetworkView,
 ): number | undefined {
   const event = trace.events[eventId]
   if (event === undefined) return undefined
-  const isRequest = event.kind === 'send' && isClient(event.src)
-  const arrival = isRequest ? index.sent[event.message]?.deliveries[0] : undefined
+  const operation = index.operations.find(
+    ({ sent, request }) => sent.event === event || (sent.reply?.event === event && !isWrite(request)),
+  )
+  const arrival = operation?.sent.deliveries[0]
   const anchor = 'value' in event ? trace.events[event.cause ?? -1] : arrival
   return anchor?.at === at ? anchor.id : event.id
 }
 
-/** Whether the explanation's sentence about a moment makes the moment's own caption redundant. */
-function retells(explained: ExplainedEvent, { id, event }: HistoryMoment): boolean {
-  // A sentence about a request's arrival doesn't quote the request.
-  if (event.kind === 'request') return explained.kind === 'client' && explained.eventId !== id
-  return explained.eventId === id && !['change', 'restamp', 'other-sends', 'explained'].includes(event.kind)
+/** Removes the part of a moment that the explanation's sentence about it already says. */
+function removeRetold(moment: HistoryMoment, { kind, eventId = -1 }: ExplainedEvent): HistoryMoment | [] {
+  const { id = -1, event } = moment
+  if (event.kind === 'request' && kind === 'client') {
+    const isAboutSend = eventId < id
+    const isAboutReply = eventId > id
+    if (isAboutSend) return []
+    return isAboutReply ? { ...moment, event: { ...event, outcome: 'ok', reply: undefined } } : moment
+  }
+  const isEffect = ['change', 'restamp', 'other-sends', 'explained'].includes(event.kind)
+  return eventId === id && !isEffect ? [] : moment
 }

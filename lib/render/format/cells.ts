@@ -4,7 +4,7 @@ import type { Symbols } from './symbols.ts'
 
 // How a cell looks, in the terminal and in the browser. It can't import anything that needs Node.js.
 
-export const unreadableGlyph = '?'
+export const unreadableGlyph = '!'
 
 const stateLabels: Record<NonNullable<FrameCell['state']>, string> = {
   unreadable: "couldn't be read",

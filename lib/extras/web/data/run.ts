@@ -6,6 +6,7 @@ import { findKeyframes } from '../../../render/viewer/keyframes.ts'
 import { hasHistory } from '../../../render/viewer/table-view.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import { getBlameTime } from '../../../report/blame.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
 import { pickPageEvents } from './events.ts'
@@ -62,7 +63,7 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   return {
     timeline,
     initial: { at: viewer.at },
-    failedAt: focus?.at,
+    failedAt: focus && getBlameTime(focus.blame),
     status: buildStatus(viewer) ?? table?.frames.map(([at, { headline }]) => [at, headline]) ?? [],
     steps,
     events,

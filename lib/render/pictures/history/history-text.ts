@@ -5,6 +5,7 @@ import { paintPlain } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { type Symbols, screenReaderSymbols, unicodeSymbols } from '../../format/symbols.ts'
 import {
+  attachUnits,
   hardWrap,
   makeNonBreaking,
   measureWidth,
@@ -38,8 +39,8 @@ const minCaptionWidth = 18
 /** An explanation's sentences are longer than the table's own captions. */
 const minSentenceWidth = 32
 
-/** Startup has no time of its own, and a paused cluster can skip whole days. */
-const isInMs = (at: number) => at >= 0 && at < 2 * 86_400_000
+/** Startup has no time of its own. */
+const isInMs = (at: number) => at >= 0
 
 /** A row's text, before any layout. `errors` are those that the previous row didn't have. */
 export type RowText = {
@@ -187,7 +188,9 @@ export function joinPhrases(phrases: string[]): string {
 function renderCaption({ captions, errors }: RowText, { width, paint }: RenderOptions): string[] {
   const phrases = [...captions, ...errors.map((error) => paint('bad', error))]
   const joined = joinPhrases(phrases)
-  return measureWidth(joined) <= width ? [joined] : phrases.flatMap((phrase) => wrap(phrase, width))
+  return measureWidth(joined) <= width
+    ? [joined]
+    : phrases.flatMap((phrase) => hardWrap(attachUnits(phrase), width))
 }
 
 /** For a screen reader, or a terminal that is too narrow for the columns. Nodes in the same state are named together. */
@@ -214,7 +217,7 @@ function renderAsSentences(table: History, texts: RowText[], style: RenderOption
       joinPhrases([...captions, ...errors]),
     ]
     const sentences = `${clauses.filter(Boolean).join(', ').replace(/\.?$/, '.')} ${states.join(' ')}`
-    return [omission, sentences, verdict].flatMap((line) => (line ? wrap(line, width) : []))
+    return [omission, sentences, verdict].flatMap((line) => (line ? hardWrap(line, width) : []))
   })
   const withoutGlyphs = table.rows.map((row) => ({
     ...row,

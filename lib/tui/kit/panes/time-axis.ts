@@ -3,6 +3,7 @@ import type { RenderOptions } from '../../../render/format/render-options.ts'
 import type { Symbols } from '../../../render/format/symbols.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { getCheckBadge } from '../../../render/wording/check-wording.ts'
+import { getBlameTime } from '../../../report/blame.ts'
 
 /** A point on the axis, or an interval if `to` is greater than `from`. Positions run from 0 to 1. */
 export type TimelineMark = { from: number; to: number; glyph: string; tone: Tone; label: string }
@@ -82,9 +83,10 @@ export function listTimelineMarkers(
   const written = flow.value?.written
   if (written !== undefined)
     markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent', label: 'write' })
-  if (focus !== undefined)
+  const blamedAt = focus && getBlameTime(focus.blame)
+  if (focus && blamedAt !== undefined)
     markers.push({
-      at: focus.at,
+      at: blamedAt,
       ...getCheckBadge(focus.check, symbols),
       label: 'fails',
     })
