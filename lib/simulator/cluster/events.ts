@@ -52,5 +52,7 @@ export function createObservationEvent(
   if (observation.kind === 'unreadable' || cause === undefined)
     return { ...observation, node, ...toCauseField(cause), at }
   const { kind, value, record } = observation
+  if (record !== undefined && 'version' in observation)
+    return { kind: observation.kind, value, record, version: observation.version, node, cause, at }
   return record === undefined ? { kind, value, node, cause, at } : { kind, value, record, node, cause, at }
 }

@@ -15,6 +15,8 @@ export type Observation =
 export const keyDoesNotExist = 20
 /** The detail may quote the program's reply. */
 const maxDetailLength = 500
+/** No table has room for a longer version, and a program could fill the trace with them. */
+const maxVersionLength = 120
 
 /** Tracks a node's replica state by querying it out of band after every event. */
 export class StateObserver {
@@ -90,7 +92,8 @@ export class StateObserver {
     for (const observation of observations) {
       if (observation.kind !== 'learn' && observation.kind !== 'restamp') continue
       const version = versions.get(observation.value)
-      if (isVersion(version)) observation.version = version
+      if (isVersion(version) && JSON.stringify(version).length <= maxVersionLength)
+        observation.version = version
     }
     return observations
   }

@@ -183,7 +183,8 @@ function describeChange(
   if (change.gained.length === 0) return `${act('drop')} ${dropped}${onHearing}`
   if (change.dropped.length > 0) {
     const keys = new Set([...change.gained, ...change.dropped].map(({ key }) => key))
-    return keys.size === 1 && !keys.has(undefined)
+    // One message can bring unrelated changes, to several keys or to a set that allows removal.
+    return keys.size === 1 && table.model !== 'removable-set'
       ? `${act('replace')} ${dropped} with ${gained}${from}`
       : `${act('learn')} ${gained}${from}; ${act('drop')} ${dropped}`
   }
