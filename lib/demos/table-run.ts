@@ -17,7 +17,7 @@ import { selectExecution } from '../rules/grader/execution.ts'
 import type { Grader } from '../rules/grader/grader.ts'
 import { loadGrader } from '../rules/grader/load-grader.ts'
 import { buildSeededPlan } from '../rules/grader/planned-runs.ts'
-import { bundleProgram } from '../runtime/build/bundle.ts'
+import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 
 /** Every kind but `own` is a reason to run our solution. */
@@ -26,6 +26,8 @@ export type TableProgram = { kind: 'own' | 'reference' | 'stub' | 'no-workspace'
 export type TableRun =
   | {
       kind: 'finished'
+      /** The program that ran, hashed as in a report. */
+      programHash: string
       network: NetworkView
       setup: string
       solutionNote?: string | undefined
@@ -70,7 +72,15 @@ export async function runForTable(
     current: metrics.map(({ measure }) => measure(run)),
   }
   const table = buildExampleHistory(network, example.table ?? {}, findBrokenRule(subject.grader, run))
-  return { kind: 'finished', network, setup, solutionNote, table, comparison }
+  return {
+    kind: 'finished',
+    programHash: hashBundle(bundled),
+    network,
+    setup,
+    solutionNote,
+    table,
+    comparison,
+  }
 }
 
 /** The example's metrics for the problem's design. Only a table's ending needs them, so its first row doesn't wait. */

@@ -86,7 +86,7 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
 
 /** Pauses the passing run during the partition. */
 async function captureTable(): Promise<void> {
-  terminal.press(keys.tab, ':start\r', keys.right.repeat(20))
+  terminal.press(keys.tab, ':graded run\r', ':start\r', keys.right.repeat(20))
   await saveScreenshot('table', 'partitioned')
   terminal.press(keys.esc)
   await terminal.waitForText('enter result')

@@ -19,6 +19,7 @@ const runTable: TuiServices['runTable'] = async () => ({
   program: { kind: 'own', file: '/a.ts' },
   run: {
     kind: 'finished',
+    programHash: '',
     network,
     setup: 'One value.',
     table: buildExampleHistory(network, {}, undefined),

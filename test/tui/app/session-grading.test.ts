@@ -141,6 +141,7 @@ describe('grading', () => {
     press('g')
     expect(clock.timerCount).toBe(1)
     for (const event of gradeEvents(passedReport)) gradings[0]?.emit(event)
+    await flushPromises()
     expect(inspect(session).run?.viewer?.isPlaying).toBe(true)
     clock.advance(10_000)
     expect(inspect(session).run?.viewer?.isPlaying).toBe(false)

@@ -28,7 +28,7 @@ export function renderFrame(frame: TableFrame, canvas: Canvas): string[] {
       ? paint('bad', shorten(`${symbols.failed} ${frame.headline}`))
       : shorten(frame.headline)
   const tableWidth = columns.reduce((end, column) => end + column.gap + column.width, labelWidth + 1)
-  const hiddenColumns = describeHiddenColumns(frame, columns, canvas)
+  const hiddenColumns = describeHiddenColumns(frame, columns)
   const addHiddenColumns = (line: string) =>
     hiddenColumns ? justify(line, paint('accent', ` ${hiddenColumns}`), width, symbols.ellipsis) : line
   const title = frame.headline && paint('strong', headline)
@@ -156,12 +156,8 @@ function paintSpans(parts: Span[], paint: Paint): string {
     .join('')
 }
 
-/** For example, `more columns: ← 3, 12 →; no room for "dups"`. */
-function describeHiddenColumns(
-  frame: TableFrame,
-  fitted: FittedColumn[],
-  { symbols: { arrows } }: RenderOptions,
-): string {
+/** For example, `more columns: 3 before, 12 after; no room for "dups"`. Arrows would look like the keys that step time. */
+function describeHiddenColumns(frame: TableFrame, fitted: FittedColumn[]): string {
   const hidden = [...frame.columns.entries()].filter(([index]) =>
     fitted.every((column) => column.index !== index),
   )
@@ -170,9 +166,7 @@ function describeHiddenColumns(
   const left = frame.omittedColumns[0] + before
   const right = frame.omittedColumns[1] + body.length - before
   const names = hidden.flatMap(([, { isSummary, label }]) => (isSummary && label) || [])
-  const sides = [left > 0 && `${arrows.left} ${left}`, right > 0 && `${right} ${arrows.right}`].filter(
-    Boolean,
-  )
+  const sides = [left > 0 && `${left} before`, right > 0 && `${right} after`].filter(Boolean)
   return [
     sides.length > 0 && `more columns: ${sides.join(', ')}`,
     names.length > 0 && `no room for "${names.join('", "')}"`,

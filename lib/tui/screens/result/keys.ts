@@ -12,6 +12,7 @@ import {
 } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { openLostWrite } from '../lww/keys.ts'
+import { getCurrentViewer } from '../run/display.ts'
 import { describeMissingViewer, getRunKeymap, hasPassed, type RunKeys } from '../run/keys.ts'
 import { showsGrading } from '../run/preview.ts'
 import { sendToRun } from '../run/slot.ts'
@@ -134,7 +135,8 @@ function findShownLine(run: RunState, { file }: TaskState) {
 }
 
 function bindPlayFromHere({ task }: TaskState, run: RunState): KeyBinding {
-  const point = run.viewer && { trace: run.viewer.network.trace, at: run.viewer.at }
+  const viewer = getCurrentViewer(run)
+  const point = viewer && { trace: viewer.network.trace, at: viewer.at }
   return unless(
     describeMissingViewer(run),
     bind(

@@ -6,12 +6,16 @@ import { RunScreen } from '../run/screen.tsx'
 import { getRun, sendToRun } from '../run/slot.ts'
 import { getOpenTask } from '../task/state.ts'
 import { getResultKeymap } from './keys.ts'
+import { createExampleLoaders } from './load-example.ts'
 import { getGrading, resultSlot, showsRun } from './state.ts'
 
 export const resultScreen = defineScreen(resultSlot, {
   View: ResultScreen,
   getKeymap: (_, state) => getResultKeymap(state),
-  effects: [tickWhile((state) => showsRun(state) && isAnimating(getRun(state)), sendToRun)],
+  effects: [
+    createExampleLoaders,
+    tickWhile((state) => showsRun(state) && isAnimating(getRun(state)), sendToRun),
+  ],
   opensOn: { 'last-result': (_, { dispatch }) => dispatch(resultSlot.push({})) },
 })
 

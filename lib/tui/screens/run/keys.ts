@@ -29,9 +29,11 @@ import {
 } from '../../kit/keys/shared-bindings.ts'
 import { toRun } from '../../kit/panes/to-run.ts'
 import { listWhyKeys, listZoomedKeys } from '../../kit/panes/why.tsx'
+import { type ExampleState, getViewer } from '../../kit/store/example-state.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import type { AppStore } from '../../kit/store/store.ts'
 import { openStepper, type StepperState, stepperSlot } from '../stepper/state.ts'
+import { getShownExample } from './display.ts'
 import { showMissedStar } from './effects.ts'
 import { listFailingRuns } from './failures.ts'
 import { showsGrading } from './preview.ts'
@@ -121,7 +123,37 @@ function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[
   ]
 }
 
+function listExampleKeys(
+  run: RunState,
+  { playback }: ExampleState,
+  state: AppState,
+  own?: OwnKeys,
+): KeyBinding[] {
+  const gradedRun = bindAction(
+    sendToRun({ kind: 'table-source', source: 'viewer' }),
+    'Show a graded run',
+    'graded run',
+  )
+  if (playback === undefined) return [gradedRun]
+  const stepThrough = bindStepper(run, getViewer(playback), state, own)
+  if (state.isScreenReader) return [gradedRun, stepThrough, ...scrolling]
+  const { play, step, seeking } = bindPlayback(
+    playback,
+    (action) => sendToRun({ kind: 'example-playback', action }),
+    state,
+  )
+  return [play, step, gradedRun, stepThrough, ...seeking, scrollRows, scrollPages]
+}
+
+const showExample = bindAction(
+  sendToRun({ kind: 'table-source', source: 'example' }),
+  "Show the task's example",
+  'example',
+)
+
 function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding[] {
+  const example = getShownExample(run)
+  if (example) return listExampleKeys(run, example, state, own)
   const { network } = viewer
   const { isScreenReader } = state
   const { play, step } = bindPlayback(viewer, sendToRun, state)
@@ -188,6 +220,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
         play,
         bindMode('overview', "Return to the table's overview"),
         ...listTableKeys(),
+        ...(run.example ? [showExample] : []),
         stepThrough,
         hide(details),
         bindMode(
@@ -221,7 +254,7 @@ function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own
 }
 
 function listSeekActions(run: RunState, state: AppState): KeyBinding[] {
-  const hasClock = !['Why', 'Checks'].includes(getActiveTab(run))
+  const hasClock = !['Why', 'Checks'].includes(getActiveTab(run)) && !getShownExample(run)
   const clock = [
     ...(run.viewer ? bindPlayback(run.viewer, sendToRun, state).seeking : []),
     unless(

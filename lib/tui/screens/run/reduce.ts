@@ -1,4 +1,5 @@
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import { type PlaybackAction, reducePlayback } from '../../../render/viewer/playback.ts'
 import { maxLiveEvents } from '../../../render/viewer/preview.ts'
 import { cycle, type RunViewerAction, reduceViewer } from '../../../render/viewer/viewer-actions.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
@@ -7,7 +8,9 @@ import type { CheckResult } from '../../../report/report.ts'
 import type { CompilerFindings } from '../../../report/slip.ts'
 import { crashCheckId } from '../../../rules/checks/crash-steps.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { ExampleState } from '../../kit/store/example-state.ts'
 import type { WhyAction } from '../../kit/store/why-state.ts'
+import { getShownExample } from './display.ts'
 import { findRequired, isSameRun, listFailingRuns } from './failures.ts'
 import { previewRun, skipPreview, tickPreview } from './preview.ts'
 import {
@@ -25,6 +28,10 @@ export type RunAction =
   | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
   | { kind: 'run-overlay'; overlay: RunState['overlay'] }
   | { kind: 'table-mode'; mode: RunState['tableMode'] }
+  | { kind: 'table-source'; source: RunState['tableSource'] }
+  | { kind: 'example-loaded'; loaded: Partial<ExampleState> }
+  | { kind: 'example-playback'; action: PlaybackAction }
+  | { kind: 'example-unavailable' }
   | { kind: 'show-rerun' | 'skip-preview' | 'play-from-start' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
   | { kind: 'show-star'; trace: Trace; check: CheckResult }
@@ -45,6 +52,7 @@ export function startRun(task: string, lastViewer?: RunViewerState): RunState {
     outcome: { kind: 'running' },
     previous: lastViewer?.focus && lastViewer,
     isPinned: false,
+    tableSource: 'viewer',
     tableMode: 'overview',
     previewed: [],
     isPreviewSkipped: false,
@@ -64,7 +72,15 @@ export function startProblemRun(
 function playFromStart(run: RunState, tab: RunTab | undefined): RunState {
   if (run.viewer === undefined || tab === undefined) return run
   const rewound = reduceViewer(run.viewer, { kind: 'seek', to: 'start' })
-  return { ...run, tab, isPinned: true, viewer: { ...rewound, isPlaying: true } }
+  const playing = { ...run, tab, isPinned: true, viewer: { ...rewound, isPlaying: true } }
+  // The viewer takes over if the example turns out to be unavailable.
+  return reduceExample(playing, { kind: 'seek', to: 'start' }, { kind: 'toggle-play' })
+}
+
+function reduceExample(run: RunState, ...actions: PlaybackAction[]): RunState {
+  const example = getShownExample(run)
+  if (example?.playback === undefined) return run
+  return { ...run, example: { ...example, playback: actions.reduce(reducePlayback, example.playback) } }
 }
 
 function showDeferredRun(run: RunState): RunState {
@@ -84,6 +100,7 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
     case 'ended':
       return run.outcome.kind === 'running' ? { ...run, outcome: action.outcome, preview: undefined } : run
     case 'tick': {
+      if (getShownExample(run)) return reduceExample(run, action)
       const animatedMs = run.animatedMs + action.elapsedMs
       const advanced = viewer?.isPlaying ? reduceViewer(viewer, action) : viewer
       return tickPreview({ ...run, animatedMs, viewer: advanced }, action.elapsedMs)
@@ -101,10 +118,25 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
       return { ...run, overlay: action.overlay }
     case 'table-mode':
       return { ...run, tab: 'Table', tableMode: action.mode }
+    case 'table-source':
+      return { ...run, tableSource: action.source }
+    case 'example-loaded':
+      return { ...run, example: run.example && { ...run.example, ...action.loaded } }
+    case 'example-playback':
+      return reduceExample(run, action.action)
+    case 'example-unavailable':
+      return { ...run, example: undefined, tableSource: 'viewer' }
     case 'skip-preview':
       return skipPreview(run)
     case 'show-rerun':
-      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Table', deferredRun: undefined }
+      return {
+        ...run,
+        viewer: run.rerun ?? viewer,
+        isPinned: true,
+        tab: 'Table',
+        tableSource: 'viewer',
+        deferredRun: undefined,
+      }
     case 'cycle-failure': {
       const findings = listFailingRuns(run)
       const shown = findings.find(
@@ -133,6 +165,8 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
 }
 
 export function isAnimating(run: RunState | undefined): boolean {
+  const example = getShownExample(run)
+  if (example) return example.playback?.isPlaying === true
   return run?.outcome.kind === 'running' || run?.viewer?.isPlaying === true
 }
 
@@ -214,7 +248,14 @@ function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay:
 function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, autoplay: boolean): RunState {
   if (report.isStub) return { ...run, outcome: { kind: 'graded', report } }
   const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
-  const graded: RunState = { ...run, smallest, preview: undefined, outcome: { kind: 'graded', report } }
+  const example = report.verdict === 'passed' ? { result: undefined, playback: undefined } : undefined
+  const graded: RunState = {
+    ...run,
+    smallest,
+    example,
+    preview: undefined,
+    outcome: { kind: 'graded', report },
+  }
   const [failure] = listFailingRuns(graded)
   const { focus, isChangedRerun } = run.viewer ?? {}
   // A rerun has no diagnosis, and wasn't shrunk for this program, so the report's own failure replaces it.
@@ -225,10 +266,12 @@ function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, aut
   const keepsViewer = focus ? keepsFailingRun : keepsFixedRun
   const trace = failure?.trace ?? featuredRun
   if (keepsViewer || !trace) return graded
+  const tableSource = example ? 'example' : 'viewer'
+  const unpinned: RunState = { ...graded, isPinned: false, tableSource, overlay: undefined }
   if (run.viewer && trace.events.length > maxLiveEvents && getActiveTab(graded) === 'Debrief')
-    return { ...graded, isPinned: false, viewer: { ...run.viewer, isPlaying: false }, deferredRun: trace }
+    return { ...unpinned, viewer: { ...run.viewer, isPlaying: false }, deferredRun: trace }
   const viewer = createViewer(trace, failure?.check, { autoplay: autoplay && !report.debrief })
-  return { ...graded, isPinned: false, viewer }
+  return { ...unpinned, viewer }
 }
 
 function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): RunState {
@@ -236,6 +279,7 @@ function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): Ru
     ...run,
     isPinned: true,
     overlay: undefined,
+    tableSource: 'viewer',
     viewer: createViewer(trace, check),
     deferredRun: undefined,
   }

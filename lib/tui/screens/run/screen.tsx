@@ -1,5 +1,5 @@
 import { Box } from 'ink'
-import { useCallback } from 'react'
+import { type ReactNode, useCallback } from 'react'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { hardWrap } from '../../../render/format/text.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
@@ -12,20 +12,22 @@ import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { addNextStep } from '../../kit/keys/next-step.ts'
+import { ExampleView } from '../../kit/panes/example.tsx'
 import { LogsPane } from '../../kit/panes/messages.tsx'
 import { NetworkPane } from '../../kit/panes/network.tsx'
 import { renderSelectedNode } from '../../kit/panes/node-details.ts'
 import { PlaybackBar } from '../../kit/panes/playback-bar.tsx'
 import { TablePane } from '../../kit/panes/table.tsx'
+import type { AppState } from '../../kit/store/state.ts'
 import { ChecksPane } from './checks.tsx'
 import { DebriefView } from './debrief.tsx'
+import { getDisplay } from './display.ts'
 import { createNameChecker, createWhyLoader } from './effects.ts'
 import { GradingView } from './grading.tsx'
 import { findProblemStep, getRunKeymap } from './keys.ts'
-import { showsGrading } from './preview.ts'
 import { type RunScreenState, runSlot } from './slot.ts'
-import { getActiveTab, getReport, listTabs, type RunState } from './state.ts'
-import { formatStatus, RerunLine, RunLabel } from './status.tsx'
+import { getActiveTab, listTabs, type RunState } from './state.ts'
+import { ExampleLabel, formatStatus, RerunLine, RunLabel } from './status.tsx'
 import { WhyPane } from './why.tsx'
 
 export const runScreen = defineScreen(runSlot, {
@@ -40,48 +42,67 @@ export function RunScreen({
   screen: { run, title, example, isOutdated, answer },
   state,
 }: ScreenProps<RunScreenState>) {
-  const { baseFolder } = state
   const theme = useTheme()
-  const { columns, rows } = useWindowSize()
-  const { overlay, viewer } = run
+  const { columns } = useWindowSize()
   // The mark of an outdated result takes the place of its verdict.
   const status = isOutdated ? '' : formatStatus(run, theme, columns)
-  const tab = getActiveTab(run)
-  const tabs = listTabs(run)
-  const tabBar = (
-    <Box height={1} flexShrink={0}>
-      <Tabs names={tabs} selected={tab} />
-      {tab !== 'Debrief' && tab !== 'Checks' && <RunLabel run={run} />}
-    </Box>
-  )
-  if (showsGrading(run))
-    return (
-      <Screen title={title} status={status}>
-        <GradingView run={run} />
-      </Screen>
-    )
-  const report = getReport(run)
-  if (tab === 'Debrief' && report?.debrief)
-    return (
-      <Screen title={title} status={status}>
-        {tabBar}
-        <DebriefView report={report} debrief={report.debrief} isOwn={example === undefined} />
-      </Screen>
-    )
-  const isPlaybackTab = tab !== 'Why' && tab !== 'Checks'
-  const hasClock = viewer && (overlay || isPlaybackTab)
   return (
     <Screen title={title} status={status}>
-      {viewer && tabBar}
-      <RerunLine run={run} />
-      {viewer && overlay ? <DetailsPane viewer={viewer} /> : <TabPane run={run} baseFolder={baseFolder} />}
-      {hasClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
-      {answer && !viewer?.isPlaying && (
+      <Display run={run} state={state} isOwn={example === undefined} />
+      {answer && !run.viewer?.isPlaying && (
         <Box flexShrink={0} paddingX={1}>
           <Lines lines={renderAnswer(answer, { ...theme, width: columns - 2 })} />
         </Box>
       )}
     </Screen>
+  )
+}
+
+function Display({ run, state, isOwn }: { run: RunState; state: AppState; isOwn: boolean }) {
+  const { baseFolder, isScreenReader } = state
+  const { rows } = useWindowSize()
+  const display = getDisplay(run)
+  switch (display.kind) {
+    case 'grading':
+      return <GradingView run={run} />
+    case 'debrief':
+      return (
+        <>
+          <TabBar run={run} />
+          <DebriefView report={display.report} debrief={display.debrief} isOwn={isOwn} />
+        </>
+      )
+    case 'example':
+      return (
+        <>
+          <TabBar run={run}>{!isScreenReader && <ExampleLabel example={display.example} />}</TabBar>
+          <ExampleView example={display.example} isScreenReader={isScreenReader} />
+        </>
+      )
+    case 'viewer': {
+      const { viewer } = display
+      const tab = getActiveTab(run)
+      const hasClock = run.overlay || (tab !== 'Why' && tab !== 'Checks')
+      return (
+        <>
+          <TabBar run={run}>{tab !== 'Checks' && <RunLabel run={run} />}</TabBar>
+          <RerunLine run={run} />
+          {run.overlay ? <DetailsPane viewer={viewer} /> : <TabPane run={run} baseFolder={baseFolder} />}
+          {hasClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
+        </>
+      )
+    }
+    case 'no-run':
+      return <WhyPane run={run} baseFolder={baseFolder} />
+  }
+}
+
+function TabBar({ run, children }: { run: RunState; children?: ReactNode }) {
+  return (
+    <Box height={1} flexShrink={0}>
+      <Tabs names={listTabs(run)} selected={getActiveTab(run)} />
+      {children}
+    </Box>
   )
 }
 

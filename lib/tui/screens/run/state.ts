@@ -9,45 +9,58 @@ import type { CheckResult, Report, RunOutcome } from '../../../report/report.ts'
 import { type CompilerFindings, type NameSlip, selectNameSlip } from '../../../report/slip.ts'
 import type { Debrief } from '../../../rules/grader/lesson.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { ExampleState } from '../../kit/store/example-state.ts'
 import type { WhyState } from '../../kit/store/why-state.ts'
 
 export type RunTab = 'Debrief' | 'Why' | 'Table' | 'Checks' | 'Network' | 'Logs'
 
-/** The progress and result of grading, and the run on display. */
+/** The progress and result of grading, and the runs that it can show. `getDisplay` says which one is on display. */
 export type RunState = {
   task: string
   /** The real time that the screen has been moving for, which turns the spinner. */
   animatedMs: number
+
+  // What grading has reported.
   checks: Pick<CheckResult, 'id' | 'name' | 'required'>[]
   /** 0 until the program is built, and for a saved result. */
   plannedRuns: number
   /** A stub fails only because it isn't written yet, so its runs aren't shown. */
   isStub?: true | undefined
-  completed: CompletedRun[]
-  /** The smallest counterexample so far, or the report's featured run. */
-  smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
   /** Known while `outcome` is still `running`, along with the work that remains. */
   earlyVerdict?: EarlyVerdict
   stage?: GradingStage | undefined
   outcome: RunScreenOutcome
-  viewer?: RunViewerState | undefined
-  /** The run that plays until grading ends, or the learner presses a key. */
-  preview?: RunPreview | undefined
-  previewed: Pick<CompletedRun, 'scenario' | 'seed'>[]
-  isPreviewSkipped: boolean
+  compilerFindings?: CompilerFindings
+
+  // Stored runs. One is drawn only after it's copied to `preview` or `viewer`.
+  completed: CompletedRun[]
+  /** The smallest counterexample so far, or the report's featured run. */
+  smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
   /** A large featured run. It replaces `viewer` once the learner leaves the debrief, which doesn't show a run. */
   deferredRun?: Trace | undefined
   /** The failure that was on display when grading started. Its run is repeated first. */
   previous: RunViewerState | undefined
   /** That run, repeated with the edited program. */
   rerun?: RunViewerState | undefined
+
+  /** The run that plays until grading ends, or the learner presses a key. */
+  preview?: RunPreview | undefined
+  previewed: Pick<CompletedRun, 'scenario' | 'seed'>[]
+  isPreviewSkipped: boolean
+
+  /** The graded run that the tabs show. */
+  viewer?: RunViewerState | undefined
   /** Set once the learner uses the viewer, so that new results don't replace it. */
   isPinned: boolean
-  /** Undefined until the learner picks a tab. */
-  tab?: RunTab | undefined
   /** The explanation of the viewer's failure. */
   why?: WhyState | undefined
-  compilerFindings?: CompilerFindings
+
+  /** The task's example, after a pass. It has no result until Table opens, and is removed if it can't be played. */
+  example?: ExampleState | undefined
+
+  /** Undefined until the learner picks a tab. */
+  tab?: RunTab | undefined
+  tableSource: 'example' | 'viewer'
   tableMode: TableMode
   overlay?: 'details' | undefined
 }

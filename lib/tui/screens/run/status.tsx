@@ -1,6 +1,7 @@
 import { Box, Text } from 'ink'
 import { sanitize } from '../../../render/format/text.ts'
 import { formatProblemTitle } from '../../../render/print/task-overview.ts'
+import { isAtEnd } from '../../../render/viewer/playback.ts'
 import { formatFailureCount, formatShrinkage } from '../../../render/wording/check-wording.ts'
 import {
   describeEarlyVerdict,
@@ -11,6 +12,8 @@ import {
   stageLabels,
 } from '../../../render/wording/verdict-wording.ts'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
+import { formatProgress } from '../../kit/panes/example.tsx'
+import type { ExampleState } from '../../kit/store/example-state.ts'
 import { hasFailed, isSameRun } from './failures.ts'
 import { isShrinking } from './reduce.ts'
 import type { RunState } from './state.ts'
@@ -57,7 +60,6 @@ function describeWork(run: RunState, columns: number): string {
 
 /** Says which run is on display. Shrinking renames the nodes and values of the run that the learner has just watched. */
 export function RunLabel({ run: { viewer, completed } }: { run: RunState }) {
-  const { paint } = useTheme()
   if (viewer === undefined) return null
   const { plan } = viewer.network.trace
   const position = completed.findIndex((run) => isSameRun(run, plan))
@@ -65,6 +67,16 @@ export function RunLabel({ run: { viewer, completed } }: { run: RunState }) {
   const parts = plan.shrunkFrom
     ? [`shrunk ${shrinkage}`]
     : [position !== -1 && `run ${position + 1} of ${completed.length}`, plan.scenario]
+  return <Label parts={parts} />
+}
+
+export function ExampleLabel({ example: { playback } }: { example: ExampleState }) {
+  const theme = useTheme()
+  return <Label parts={['example', playback && !isAtEnd(playback) && formatProgress(playback, theme)]} />
+}
+
+function Label({ parts }: { parts: (string | false | undefined)[] }) {
+  const { paint } = useTheme()
   return (
     <Box flexGrow={1} flexBasis={0} paddingRight={1} justifyContent="flex-end">
       <Text wrap="truncate">{paint('quiet', sanitize(parts.filter(Boolean).join(', ')))}</Text>

@@ -1,5 +1,6 @@
 import { runGossip } from '../../../demos/fanout/gossip-run.ts'
 import type { SavedResult } from '../../../submission/load-runs.ts'
+import { needsEarlierDesign } from '../../kit/store/example-state.ts'
 import { type AppStore, createEffect, formatError, stopOnAbort, tickWhile } from '../../kit/store/store.ts'
 import { openGossip } from '../gossip/state.ts'
 import { restoreRun } from '../run/reduce.ts'
@@ -33,13 +34,11 @@ export function createTableLoader({ services, dispatch, getState, notify }: AppS
   )
 }
 
-/** Runs the earlier design once the first row has been shown, so that it doesn't delay that row. */
 export function createEarlierDesignLoader({ services, dispatch, getState, notify }: AppStore) {
   return createEffect(
     () => {
       const table = tableSlot.find(getState())
-      const hasBegun = table?.playback && (table.playback.at >= 1 || getState().isScreenReader)
-      return hasBegun && table.earlier === undefined && table.request
+      return table && needsEarlierDesign(table, getState().isScreenReader) && table.request
     },
     async (request, signal) => {
       try {

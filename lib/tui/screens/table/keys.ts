@@ -20,18 +20,17 @@ import {
   scrollRows,
 } from '../../kit/keys/shared-bindings.ts'
 import { toRun } from '../../kit/panes/to-run.ts'
+import { getViewer, type TablePlayback } from '../../kit/store/example-state.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { openStepper, stepperSlot } from '../stepper/state.ts'
 import { bindPage } from '../task/bindings.ts'
 import { openFailure } from './effects.ts'
 import {
   getOwnFile,
-  getViewer,
   hasNetworkTab,
   openTable,
   showsNetwork,
   showsPrediction,
-  type TablePlayback,
   type TableState,
   tableSlot,
 } from './state.ts'

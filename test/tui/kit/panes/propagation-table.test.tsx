@@ -55,7 +55,7 @@ it('divides the sides of a partition, while it lasts', async () => {
 it('scrolls 100 nodes and 200 values to the selection', async () => {
   const writes = Array.from({ length: 200 }, (_, index) => broadcast(index, 'n50', 1000 + index))
   const text = await renderTable(buildNetworkView(floodTrace(line(100), writes)), 300, 'n70', 100, 'nodes')
-  expect(text).toMatch(/\d+ nodes above, \d+ nodes below.*more columns: ← \d+, \d+ →/s)
+  expect(text).toMatch(/\d+ nodes above, \d+ nodes below.*more columns: \d+ before, \d+ after/s)
   expect(text).toMatch(/node .* 1100 /)
   expect(text).toMatch(/▸n70 +(● +)+101\/200/)
 })
@@ -69,5 +69,5 @@ it('gives each of 25 nodes one character, and shows which were past the latency 
 
 it('counts the nodes that are too many even for one character each', async () => {
   const network = buildNetworkView(floodTrace(line(100), [broadcast(100, 'n1', 7)]))
-  expect(await renderTable(network, 2000, 'n80')).toMatch(/100\/100.*more columns: ← \d+, \d+ →/s)
+  expect(await renderTable(network, 2000, 'n80')).toMatch(/100\/100.*more columns: \d+ before, \d+ after/s)
 })

@@ -41,7 +41,9 @@ it.each([
     expectTablesToMatch(terminal.frames.filter(isGrading), JSON.parse(readFileSync(traceFile, 'utf8')))
 
     await terminal.pressAndWait('g', '[Debrief]')
-    await terminal.pressAndWait('\t ', 'space pause')
+    await terminal.pressAndWait('\t', 'This is your program')
+    await terminal.pressAndWait(':graded run\r', 'Propagation table')
+    await terminal.pressAndWait(' ', 'space pause')
     const frames = await watchPlayback(hasPassed)
     terminal.press('q')
     await terminal.exited

@@ -14,7 +14,8 @@ const viewAfter = (...actions: RunAction[]) => actions.reduce(reduceRun, startRu
 const tick = (count: number) =>
   Array.from({ length: count }, (): RunAction => ({ kind: 'tick', elapsedMs: 100 }))
 const failing = toActions(gradeEvents(violatedReport))
-const passing = toActions(gradeEvents(passedReport))
+/** A pass whose Table shows a graded run. */
+const passing: RunAction[] = [...toActions(gradeEvents(passedReport)), { kind: 'example-unavailable' }]
 
 it('keeps the run that the learner is using, and offers the shrunk one as the next failure', () => {
   const [check] = failedChecks(violatedReport)

@@ -14,6 +14,7 @@ const trace = floodTrace(ring(4), [broadcast(100, 'n1', 7), broadcast(900, 'n1',
 const network = buildNetworkView({ ...trace, plan: { ...trace.plan, teachesTopology: true } })
 const run: TableRun = {
   kind: 'finished',
+  programHash: '',
   network,
   setup: 'Two values.',
   table: buildExampleHistory(network, {}, undefined),
