@@ -90,6 +90,8 @@ function removeRetold(moment: HistoryMoment, { kind, eventId = -1 }: ExplainedEv
     if (isAboutSend) return []
     return isAboutReply ? { ...moment, event: { ...event, outcome: 'ok', reply: undefined } } : moment
   }
+  if (event.kind === 'change' && kind === 'message')
+    return { ...moment, event: { ...event, from: undefined } }
   const isEffect = ['change', 'restamp', 'other-sends', 'explained'].includes(event.kind)
   return eventId === id && !isEffect ? [] : moment
 }

@@ -7,7 +7,7 @@ import type { Symbols } from './symbols.ts'
 export const unreadableGlyph = '!'
 
 const stateLabels: Record<NonNullable<FrameCell['state']>, string> = {
-  unreadable: "couldn't be read",
+  unreadable: "state couldn't be read",
   down: 'down',
   paused: 'paused',
   suspect: 'suspected',

@@ -2,24 +2,20 @@ import type { ExplainedEvent } from '../../report/explanation.ts'
 import type { StateComparison } from '../../rules/checks/state-comparison.ts'
 import { tabulateComparison } from './state-comparison.ts'
 
-/** An event's sentence and its comparison, for a view that already shows what the nodes had before. */
+/** An event's sentence and the state that it expects, for a view whose cells show the actual state. */
 export function describeExplainedEvent({ text, comparison }: ExplainedEvent): string[] {
-  return [text, ...(comparison ? describeComparison(comparison) : [])]
+  return [text, ...(comparison ? describeExpected(comparison) : [])]
 }
 
-/** One phrase for each role, such as `expected "red" (ts 10.5, node n1)`. */
-function describeComparison(comparison: StateComparison): string[] {
-  const { head, rows } = tabulateComparison({
-    ...comparison,
-    rows: comparison.rows.filter(({ role }) => role !== 'had' && role !== 'received'),
-  })
+/** As in `Expected for "x" at n1: "red" (ts 10.5, node n1).` */
+function describeExpected(comparison: StateComparison): string[] {
+  // A tag is the reference model's, and the program may never have made it.
+  const expected = comparison.rows.filter(({ role }) => role === 'expected').map(({ tag: _, ...row }) => row)
+  const { head, rows } = tabulateComparison({ ...comparison, rows: expected })
   const [subject, , ...headings] = head
-  const phrases: string[] = []
-  for (const { cells } of rows) {
-    const [role, value, ...fields] = cells
+  const states = rows.map(({ cells: [, value, ...fields] }) => {
     const details = fields.flatMap((field, index) => (field ? `${headings[index]} ${field}` : []))
-    const text = details.length > 0 ? `${value} (${details.join(', ')})` : value
-    phrases.push(role ? `${role} ${text}` : `${phrases.pop()} and ${text}`)
-  }
-  return phrases.length === 0 ? [] : [`${subject}: ${phrases.join('; ')}.`]
+    return details.length > 0 ? `${value} (${details.join(', ')})` : value
+  })
+  return states.length === 0 ? [] : [`Expected for ${subject}: ${states.join(' and ')}.`]
 }

@@ -63,7 +63,8 @@ it('draws a spread, with the nodes that were late or never got the value', () =>
     limitAt: second,
     rows: [
       { nodes: ['n1'], arrivesAt: first, isWrong: false },
-      { nodes: ['n2', 'n3'], arrivesAt: third, isWrong: true },
+      { nodes: ['n2'], arrivesAt: second, isWrong: false },
+      { nodes: ['n3'], arrivesAt: third, isWrong: true },
       { nodes: ['n4'], isWrong: true },
     ],
   })

@@ -15,10 +15,11 @@ async function tell(name: string): Promise<History> {
   const options = await harness.createGradeOptions(name.slice(0, 3))
   const { report, featuredRun } = await grade({ ...options, file: locateProgram(name) })
   const { explanation } = report
-  expect.assert(featuredRun && explanation)
+  expect.assert(featuredRun)
   const check = createCrashCheck(report, featuredRun) ?? findLeadingCheck(report)
   const viewer = createViewer(featuredRun, check, { explanation })
-  expectSameAccount(viewer, explanation)
+  // A fatal error whose code wasn't recorded has a code frame instead.
+  if (explanation) expectSameAccount(viewer, explanation)
   return buildViewerHistory(viewer, 76)
 }
 

@@ -148,7 +148,7 @@ export function listLegend(table: History, { network }: Symbols): string[] {
     holders.some(({ isOrigin }) => !isOrigin) && `${network.present} has it`,
     hasCounts && 'a number counts the copies received',
     cells.some(({ isDown }) => isDown) && `${network.down} down`,
-    cells.some(({ isUnreadable }) => isUnreadable) && `${unreadableGlyph} couldn't be read`,
+    cells.some(({ isUnreadable }) => isUnreadable) && `${unreadableGlyph} state couldn't be read`,
     table.nodes.length > maxSmallTableNodes && hasDrops && 'losses count only if the receiver lacked it',
     table.stepMs !== undefined && `a row covers up to ${table.stepMs} ms`,
     table.omitsMessages === true && 'some messages not shown',

@@ -62,8 +62,10 @@ describe('limitsForwards', () => {
       expected: 2,
       actual: 4,
       steps: [
+        { at: 100, link: { from: 'n1', to: 'n2' } },
         { at: 100, link: { from: 'n1', to: 'n3' } },
-        { at: 110, link: { from: 'n2', to: 'n3' } },
+        { at: 110, link: { from: 'n2', to: 'n3' }, isCause: true },
+        { at: 110, link: { from: 'n3', to: 'n2' } },
       ],
     })
   })
@@ -82,7 +84,14 @@ describe('limitsForwards', () => {
     const main = withValueAcks(solution)
     expect(applyRule(limitsForwards, simulate(main, lineTopology(3), oneBroadcast))).toMatchObject({
       actual: 4,
-      steps: [{ at: 100, node: 'n1' }, { at: 110, link: { from: 'n2', to: 'n1' } }, { kind: 'note' }],
+      steps: [
+        { at: 100, node: 'n1' },
+        { link: { from: 'n1', to: 'n2' } },
+        { at: 110, link: { from: 'n2', to: 'n1' }, isCause: true },
+        { link: { from: 'n2', to: 'n3' } },
+        { link: { from: 'n3', to: 'n2' } },
+        { kind: 'note' },
+      ],
     })
   })
 
