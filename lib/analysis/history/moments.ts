@@ -6,16 +6,9 @@ import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { isLwwMode } from '../../rules/checks/store/write-order.ts'
 import type { TableOptions } from '../../rules/grader/lesson.ts'
-import {
-  type Body,
-  isClient,
-  isRecord,
-  isWrite,
-  type Json,
-  type Value,
-} from '../../simulator/protocol/message.ts'
+import { type Body, isClient, isWrite, type Json, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
+import { listUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import { containsValue, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { healthAt } from '../propagation/propagation.ts'
@@ -131,7 +124,10 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     const isHeld = healthAt(network.propagation, node, invokedAt) !== 'up'
     if (event !== ((!isHeld && sent.deliveries[0]) || sent.event)) return undefined
     const reply = findReply(operation, until)
-    const wasRead = !isHeld && isObserved(body, run.plan) && !isUnreadable(network, node, event.at, event.id)
+    const wasRead =
+      !isHeld &&
+      listUnreadKeys(body, run.plan).length === 0 &&
+      !isUnreadable(network, node, event.at, event.id)
     const isIneffective = wasRead && isWrite(body) && !changesByCause.has(event)
     const hasCrashed = run.trace.end.kind === 'threw' && run.trace.end.at <= until
     const isWaiting = !hasCrashed && (operation.timedOutAt ?? Infinity) > until
@@ -139,7 +135,9 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     if (changesByCause.get(event)?.some((change) => change.kind === 'learn' && isFollowed(change)))
       update(node, { isOrigin: true })
     if (outcome === 'ok' && (body.type === 'partition' || body.type === 'heal'))
-      update(node, { blocked: Array.isArray(body.blocked) ? body.blocked.map(String) : [] })
+      update(node, {
+        blocked: Array.isArray(body.blocked) ? body.blocked.filter((peer) => typeof peer === 'string') : [],
+      })
     const request = { kind: 'request', client, node, body, outcome } as const
     if (options.spellsOutRequests)
       return { ...request, key: body.key, reply, version: versions.ofWrite(operation, reply) }
@@ -280,13 +278,6 @@ function findFailure({ deliveries, drops: [drop] }: SentMessage): SendFailure | 
 
 function without(entries: HistoryEntry[], others: HistoryEntry[]): HistoryEntry[] {
   return entries.filter(({ id }) => !others.some((other) => other.id === id))
-}
-
-/** A large store is observed through only a few of its keys. */
-export function isObserved({ key, entries }: Body, { observe }: Plan): boolean {
-  if (observe === undefined || !('keys' in observe) || observe.isSingle) return true
-  const keys = isRecord(entries) ? Object.keys(entries) : [String(key)]
-  return keys.every((written) => observe.keys.includes(written))
 }
 
 /** A crash can end the run between a reply's send and its delivery, so this doesn't wait for the delivery. */

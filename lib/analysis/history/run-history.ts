@@ -11,6 +11,7 @@ import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { ExplainedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { valuesAt } from '../propagation/propagation.ts'
+import { isUnreadable } from '../propagation/unreadable.ts'
 import { compareReplicas } from '../replicas/compare.ts'
 import { listCellErrors } from './cell-errors.ts'
 import { addDecidingEvents, findEndId, listCitedMessages } from './explained-moments.ts'
@@ -173,7 +174,8 @@ function markModelErrors(
   { until, subject }: RunHistoryOptions,
 ): HistoryRow[] {
   const comparison = compareReplicas(network, until)
-  const listErrors = (node: string) => listCellErrors(comparison, node, subject)
+  const listErrors = (node: string) =>
+    isUnreadable(network, node, until) ? [] : listCellErrors(comparison, node, subject)
   const hasErrors = comparison.running.some((node) => listErrors(node).length > 0)
   return foldRows(hasErrors ? addViolation(rows, { at: until }, moments) : rows).map((row) =>
     completeRow(row, network, (node) => (row.violation ? listErrors(node) : [])),

@@ -2,6 +2,7 @@ import type { IndexedTrace } from '../../rules/checks/memoize-per-run.ts'
 import { type Body, isClient, isRecord, type Json, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { TraceFold } from '../../simulator/trace/incremental.ts'
+import type { KeyObserverConfig } from '../../simulator/trace/plan.ts'
 import type { ValueReplicas } from '../../simulator/trace/replica-state.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
@@ -73,7 +74,7 @@ export function foldPropagation({ index }: IndexedTrace): TraceFold<Propagation>
 function findWrittenValues({ src, body }: EventOf<'send'>, { contract, observe }: Trace['plan']): ValueRef[] {
   const fields = isClient(src) && Object.hasOwn(contract, body.type) ? contract[body.type] : undefined
   if (fields === undefined) return []
-  if (observe !== undefined && 'keys' in observe) return findWrittenEntries(body, observe.keys)
+  if (observe !== undefined && 'keys' in observe) return findWrittenEntries(body, observe)
   return Object.keys(fields)
     .filter((field) => fields[field] === 'value')
     .map((field) => body[field.replace(/\?$/, '')])
@@ -84,12 +85,15 @@ function findWrittenValues({ src, body }: EventOf<'send'>, { contract, observe }
 type ValueRef = Pick<PropagatedValue, 'value' | 'record'>
 
 /** The entries of a write or merge request, with the IDs that the observer gives them. */
-function findWrittenEntries({ key, value, entries }: Body, keys: string[]): ValueRef[] {
-  const pairs: [string, Json | undefined][] = isRecord(entries)
+function findWrittenEntries(
+  { key, value, entries }: Body,
+  { keys, addsWrittenKeys }: KeyObserverConfig,
+): ValueRef[] {
+  const pairs: [Json | undefined, Json | undefined][] = isRecord(entries)
     ? Object.entries(entries).map(([name, entry]) => [name, isRecord(entry) ? entry.value : undefined])
-    : [[String(key), value]]
+    : [[key, value]]
   return pairs.flatMap(([name, stored]) =>
-    stored === undefined || !keys.includes(name)
+    stored === undefined || typeof name !== 'string' || !(addsWrittenKeys || keys.includes(name))
       ? []
       : [{ value: formatStoreEntry(name, stored), record: { key: name, value: stored } }],
   )

@@ -33,3 +33,8 @@ export function isUnreadable(network: NetworkView, node: string, at: number, id 
     return other === node && from.at <= at && from.id <= id && !hasEnded
   })
 }
+
+/** A trace records only the first of a node's identical failed reads, so any state after one may be out of date. */
+export function hasFailedRead(network: NetworkView, at: number): boolean {
+  return listSpans(network).some(({ from }) => from.at <= at)
+}

@@ -1,6 +1,8 @@
+import { hasUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import { hasReplicaState, type NetworkView } from '../propagation/network-view.ts'
 import { listHolders, listRunningNodes } from '../propagation/propagation.ts'
 import { rejectsEveryWrite } from '../propagation/rejected-writes.ts'
+import { hasFailedRead } from '../propagation/unreadable.ts'
 import { compareReplicas, hasMarks, type ReplicaComparison } from './compare.ts'
 import type { Replica } from './model.ts'
 
@@ -13,15 +15,14 @@ export type Agreement =
   | { kind: 'differ'; nodes: string[] }
 
 export function getAgreement(network: NetworkView, at: number): Agreement {
-  const { trace, index } = network
-  const isUnreadable = index.replicaState.size === 0 && trace.events.some(({ kind }) => kind === 'unreadable')
-  if (!hasReplicaState(network) || isUnreadable) return { kind: 'unobserved' }
+  if (!hasReplicaState(network) || hasFailedRead(network, at)) return { kind: 'unobserved' }
   const comparison = compareReplicas(network, at)
   const lagging = new Set([...findLaggingNodes(comparison).values()].flat())
   if (lagging.size > 0)
     return { kind: 'differ', nodes: comparison.running.filter((node) => lagging.has(node)) }
   if (rejectsEveryWrite(network, at)) return { kind: 'rejected' }
   if (hasMarks(comparison)) return { kind: 'wrong' }
+  if (hasUnreadKeys(network.trace.plan)) return { kind: 'unobserved' }
   const isIncomplete = comparison.items.some(
     ({ expected, replicas, expectedCount }) => expected !== '' && expectedCount < replicas.length,
   )

@@ -65,7 +65,9 @@ export const getRegisterWrites = memoizePerRun((network: NetworkView) => {
 function readTimestamp({ request, reply, node }: Operation, key: string): Timestamp | undefined {
   const merged = isRecord(request.entries) ? request.entries[key] : undefined
   const source = isRecord(merged) ? merged : { ts: reply?.body.ts, node }
-  return typeof source.ts === 'number' ? { ts: source.ts, node: String(source.node) } : undefined
+  return typeof source.ts === 'number'
+    ? { ts: source.ts, node: typeof source.node === 'string' ? source.node : '' }
+    : undefined
 }
 
 /** The writes to one key that no other has replaced. Without siblings, several remain if replies don't reveal the winner. */

@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/collections.ts'
 import { formatList, pluralize } from '../../common/format.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
+import { hasUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
 import type { ComparedItem } from '../replicas/model.ts'
 import { describeMedian } from './latency.ts'
@@ -33,7 +33,8 @@ export function writeHeadline(
 
 /** For example, "3 values missing, 5 late". */
 function countMarks(marked: ComparedItem[], { network, model, items }: ReplicaComparison): string {
-  const isSample = samplesKeys(network.trace.plan)
+  // A count of sampled keys says little about the extent of a failure.
+  const isSample = hasUnreadKeys(network.trace.plan)
   const noun = isSample ? `sampled ${model.noun}` : model.noun
   const byMark = groupBy(marked, (item) => item.marked?.mark)
   if (byMark.size === 1 && isSample) return `${marked.length} of ${pluralize(items.length, noun)} affected`
@@ -41,15 +42,6 @@ function countMarks(marked: ComparedItem[], { network, model, items }: ReplicaCo
   return [...byMark]
     .map(([mark, { length }], index) => `${index === 0 ? pluralize(length, noun) : length} ${mark}`)
     .join(', ')
-}
-
-/** A large store is observed through a few keys, so their count says little about the extent of a failure. */
-function samplesKeys({ observe, operations }: Plan): boolean {
-  if (observe === undefined || !('keys' in observe)) return false
-  return operations.some(
-    ({ body: { key, value } }) =>
-      typeof key === 'string' && value !== undefined && !observe.keys.includes(key),
-  )
 }
 
 const maxNamedNodes = 4

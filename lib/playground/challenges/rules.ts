@@ -7,7 +7,7 @@ import type { Body } from '../../simulator/protocol/message.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { listActions } from '../play/actions.ts'
 import { createDefaultRequest, listObservedKeys } from '../play/request-defaults.ts'
-import { createTaskPlan } from '../play/setup.ts'
+import { createTaskPlan, shortenTimestamps } from '../play/setup.ts'
 
 /** Twice the deadline of most tasks. */
 const defaultRecoveryMs = 10_000
@@ -38,7 +38,7 @@ export function createChallengePlan(grader: Grader, challenge: Challenge): Plan 
     setup.map((body) => ({ at: 0, client: `c${index + 1}`, node, body, isSetup: true })),
   )
   return {
-    ...plan,
+    ...shortenTimestamps(plan),
     scenario: getScenarioName(challenge),
     operations: [...plan.operations, ...requests],
     latency: { kind: 'constant', ms: latencyMs },
@@ -90,7 +90,8 @@ export function findBrokenRule(grader: Grader, challenge: Challenge, plan: Plan)
     setup: operations.filter(({ isSetup }) => isSetup),
   })
   const isSameCluster = isDeepStrictEqual(
-    describeCluster(plan),
+    // An attack from 2.3.0 or earlier has no epoch.
+    describeCluster(shortenTimestamps(plan)),
     describeCluster(createChallengePlan(grader, challenge)),
   )
   return isSameCluster ? undefined : { kind: 'changed-cluster' }

@@ -46,6 +46,7 @@ const observer = z.strictObject({
   field: label,
   columns: z.array(label).max(20).optional(),
   keys: z.array(z.string()).max(1000).optional(),
+  addsWrittenKeys: z.boolean().optional(),
   each: z.boolean().optional(),
   part: label.optional(),
   isSingle: z.boolean().optional(),

@@ -8,10 +8,12 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
+import { hasUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { ValueReplicas } from '../../simulator/trace/replica-state.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { observeWrittenKeys } from './setup.ts'
 
 /** How long replicas have to converge after the last request or fault. */
 export const settleMs = 5000
@@ -40,7 +42,7 @@ export async function replayPlan(
   if (bundled.kind === 'build-error')
     return { outcome: { kind: 'error', error: explainBuildError(bundled.error, program.file) } }
   const { bundle } = bundled
-  const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
+  const [trace] = (await runBundle(sandbox, bundle, [observeWrittenKeys(plan)])) as [Trace]
   const error = await explainExit(new Run(trace), bundle, { ...program, execution: selectExecution(bundled) })
   return { outcome: error ? { kind: 'error', error } : compareReplicas(trace), featuredRun: trace, bundle }
 }
@@ -75,8 +77,10 @@ function compareReplicas(trace: Trace): PlanOutcome {
   const states = getReplicaStates(trace)
   const { size } = new Set(Object.values(states).flat())
   const nodes = Object.keys(states).filter((node) => states[node]?.length !== size)
-  if (nodes.length === 0) return { kind: rejectsEveryWrite(new Run(trace), Infinity) ? 'rejected' : 'agree' }
-  return { kind: plan.until - getLastDisturbance(plan) < settleMs ? 'unsettled' : 'diverged', nodes }
+  if (nodes.length > 0)
+    return { kind: plan.until - getLastDisturbance(plan) < settleMs ? 'unsettled' : 'diverged', nodes }
+  if (rejectsEveryWrite(new Run(trace), Infinity)) return { kind: 'rejected' }
+  return { kind: hasUnreadKeys(plan) ? 'unobserved' : 'agree' }
 }
 
 /** A latency change doesn't prevent convergence, so it counts only when it starts. */

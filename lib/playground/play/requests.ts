@@ -10,6 +10,7 @@ import {
 import { pickRandom } from '../../rules/scenarios/sampling.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import { createRng } from '../../simulator/random.ts'
+import { listUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import {
   createDefaultRequest,
@@ -44,25 +45,40 @@ export function addOpeningWrite(grader: Grader, plan: Plan): Plan {
   return sendRequest(grader, plan, node, createDefaultRequest(grader, plan, { type, node, key }))
 }
 
-/** Sends a request as the task's clients would. Prefer it to a `request` action, which never reads before writing. */
-export function sendRequest(grader: Grader, plan: Plan, node: string, body: Body, isTraffic = false): Plan {
+/** How the request can get one of its fields from a read, if the task allows that. */
+export function findReadBeforeWrite(grader: Grader, { type }: Body) {
+  return type === getMainRequestType(grader) ? grader.playground?.readBeforeWrite : undefined
+}
+
+/** Sends a request from the client that the task would use, and observes its keys. Only `readsFirst` changes the body. */
+export function sendRequest(
+  grader: Grader,
+  plan: Plan,
+  node: string,
+  body: Body,
+  { readsFirst = false, isTraffic = false } = {},
+): Plan {
   const request = {
     kind: 'request',
     node,
     timeoutMs: defaultRequestTimeoutMs,
     ...(isTraffic && { isTraffic }),
   } as const
-  const spec = grader.playground?.readBeforeWrite
-  if (spec === undefined || body.type !== getMainRequestType(grader))
-    return applyAction(plan, { ...request, body })
+  const observed = addToKeySample(plan, body)
+  const spec = findReadBeforeWrite(grader, body)
+  if (spec === undefined) return applyAction(observed, { ...request, body })
   const client = findSessionClient(plan, node, body.type)
-  const isEdited = Object.keys(body[spec.field] ?? {}).length > 0
-  const isFirstWrite = !plan.operations.some(
-    (earlier) => earlier.body.type === body.type && earlier.body.key === body.key,
-  )
-  if (isEdited || isFirstWrite) return applyAction(plan, { ...request, client, body })
-  const read = applyAction(plan, { ...request, client, body: { type: spec.readType, key: body.key ?? null } })
-  return applyAction(read, { ...request, client, body, copies: { [spec.field]: spec.field } })
+  if (!readsFirst) return applyAction(observed, { ...request, client, body })
+  const { readType, field } = spec
+  const read = applyAction(observed, { ...request, client, body: { type: readType, key: body.key ?? null } })
+  return applyAction(read, { ...request, client, body: { ...body, [field]: {} }, copies: { [field]: field } })
+}
+
+/** A graded run observes only the keys that it lists. Listing another one repeats the run, and so reveals the key's past. */
+function addToKeySample(plan: Plan, body: Body): Plan {
+  const unread = listUnreadKeys(body, plan)
+  if (unread.length === 0 || plan.observe === undefined) return plan
+  return { ...plan, observe: { ...plan.observe, keys: [...listObservedKeys(plan), ...unread] } }
 }
 
 /**
@@ -92,7 +108,11 @@ function sendTraffic(grader: Grader, plan: Plan, slot: number): Plan {
     rng() < removeProbability &&
     findExistingValues(grader, plan, node).local !== undefined
   const type = removes ? removeType : getMainRequestType(grader)
-  return sendRequest(grader, plan, node, createDefaultRequest(grader, plan, { type, node, key }), true)
+  const body = createDefaultRequest(grader, plan, { type, node, key })
+  const readsFirst = plan.operations.some(
+    (earlier) => earlier.body.type === type && earlier.body.key === body.key,
+  )
+  return sendRequest(grader, plan, node, body, { readsFirst, isTraffic: true })
 }
 
 /**

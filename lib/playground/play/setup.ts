@@ -11,6 +11,14 @@ import { maxPlaygroundNodes } from './limits.ts'
 
 /** Few enough that concurrent writes conflict. */
 const storeKeys = ['x', 'y', 'z']
+/** A store's cells include a timestamp or a vector, so more nodes wouldn't fit in 80 columns. */
+const storeNodeCount = 3
+/** Keeps timestamps short, and leaves room to set a clock back by a minute. */
+const storeEpochMs = 100_000
+
+const scenario = 'playground'
+
+const isStore = ({ replicas }: Pick<Grader, 'replicas'>) => replicas?.kind === 'register-store'
 
 /**
  * The whole trace stays in memory, and a parsed body takes 4 to 8 times its serialized size. These limits keep a
@@ -30,13 +38,25 @@ export function createPlaygroundPlan(
   options: { nodes?: number | undefined; seed: number },
 ): Plan {
   const defaults = getPlaygroundDefaults(grader)
-  const { nodes: count = defaults.count, seed } = options
+  const { nodes: count = isStore(grader) ? storeNodeCount : defaults.count, seed } = options
   if (!Number.isInteger(count) || count < 1 || count > maxPlaygroundNodes)
     throw new UserError(
       'out-of-range',
       `A playground must have 1 to ${maxPlaygroundNodes} nodes, but got ${count}.`,
     )
-  return createTaskPlan(grader, { count, seed, topology: defaults.shape?.(count) })
+  const plan = createTaskPlan(grader, { count, seed, topology: defaults.shape?.(count) })
+  return observeWrittenKeys(shortenTimestamps(plan))
+}
+
+export function shortenTimestamps(plan: Plan): Plan {
+  return isStore(plan) ? { epochMs: storeEpochMs, ...plan } : plan
+}
+
+/** Applies only to a plan that began in the playground. A graded run may have too many keys, and a challenge's are fixed. */
+export function observeWrittenKeys(plan: Plan): Plan {
+  const { observe } = plan
+  if (plan.scenario !== scenario || !isStore(plan) || !observe || !('keys' in observe)) return plan
+  return { ...plan, observe: { ...observe, addsWrittenKeys: true } }
 }
 
 /** The playground's cluster size, and its topology's shape if the task has a `topology` request. */
@@ -63,7 +83,7 @@ export function createTaskPlan(
   const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
   const nodes = nodeIds(count)
   const plan = startLivePlan({
-    scenario: 'playground',
+    scenario,
     seed,
     nodes,
     ...(topology && { topology }),
@@ -89,7 +109,7 @@ export function preparePlanForPlayground(plan: Plan): Plan {
   const caps = { ...plan.caps }
   for (const cap of Object.keys(playgroundCaps) as (keyof typeof playgroundCaps)[])
     caps[cap] = Math.max(caps[cap] ?? 0, playgroundCaps[cap])
-  return { ...truncatePlan(plan, plan.until), caps }
+  return observeWrittenKeys({ ...truncatePlan(plan, plan.until), caps })
 }
 
 function createGrid(count: number) {

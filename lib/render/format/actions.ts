@@ -1,3 +1,4 @@
+import { omit } from 'es-toolkit/object'
 import { abbreviateValue, printedStrings } from '../../common/abbreviate.ts'
 import {
   capitalize,
@@ -31,10 +32,16 @@ export function formatBody({ type, msg_id: _id, in_reply_to: _request, ...fields
   return Object.keys(fields).length > 0 ? `${type} ${json}` : type
 }
 
+/** The client fills in the `copied` fields from its last reply, so their planned values are never sent. */
+export function formatPlannedBody(body: Body, copied: string[]): string {
+  if (copied.length === 0) return formatBody(body)
+  return `${formatBody({ ...omit(body, copied), type: body.type })} with the read's ${formatList(copied)}`
+}
+
 export function describeAction(action: LiveAction, nodes: string[]): string {
   switch (action.kind) {
     case 'request':
-      return `${action.node}: ${formatBody(action.body)}`
+      return `${action.node}: ${formatPlannedBody(action.body, Object.keys(action.copies ?? {}))}`
     case 'partition': {
       const { from, to = nodes.filter((node) => !from.includes(node)), isOneWay } = action
       if (isOneWay) return `Block messages from ${formatList(from)} to ${formatList(to)}`

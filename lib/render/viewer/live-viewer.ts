@@ -3,12 +3,11 @@ import { buildLiveNetworkView, type NetworkView } from '../../analysis/propagati
 import { type PropagatedValue, valuesAt } from '../../analysis/propagation/propagation.ts'
 import { type Agreement, getAgreement } from '../../analysis/replicas/agreement.ts'
 import { countPrefix } from '../../common/collections.ts'
-import { harnessClientId } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createRunChart } from '../chart/create-chart.ts'
 import { findSameValue, type RunViewerState, selectValue } from './viewer-state.ts'
 
-export type ClusterStatus = { agreement: Agreement; messagesPerOperation: number | undefined }
+export type ClusterStatus = { agreement: Agreement; messages: number }
 
 /** A viewer for a run that is still in progress. */
 export function createLiveViewer(trace: Trace, at: number): RunViewerState {
@@ -87,14 +86,26 @@ function pickFollowedValue(network: NetworkView, at: number): PropagatedValue | 
 
 /** The state of the cluster at the viewer's clock. */
 export function getClusterStatus({ network, at }: RunViewerState): ClusterStatus {
-  return { agreement: getAgreement(network, at), messagesPerOperation: getMessagesPerOperation(network, at) }
+  return { agreement: getAgreement(network, at), messages: countMessages(network, at) }
 }
 
 /** Like a report's figure, this leaves out the messages of startup. */
-export function getMessagesPerOperation({ index }: NetworkView, at: number): number | undefined {
-  const { operations, serverMessages } = index
-  const requests = operations.filter(({ client, invokedAt }) => client !== harnessClientId && invokedAt <= at)
-  const startup = countPrefix(serverMessages, ({ event }) => event.at < 0)
-  const messages = countPrefix(serverMessages, ({ event }) => event.at <= Math.max(0, at)) - startup
-  return requests.length === 0 ? undefined : messages / requests.length
+export function countMessages({ index: { serverMessages } }: NetworkView, at: number, from = 0): number {
+  const earlier = countPrefix(serverMessages, ({ event }) => event.at < from)
+  return Math.max(0, countPrefix(serverMessages, ({ event }) => event.at <= at) - earlier)
+}
+
+const costWindowMs = 5000
+
+/** The recent cost of steady traffic. Timers gossip even while clients are idle, so the idle time must not count. */
+export function getMessagesPerOperation(network: NetworkView, at: number): number | undefined {
+  const recent = network.trace.plan.operations.filter(
+    (request) => at - costWindowMs < request.at && request.at <= at,
+  )
+  const traffic = recent.filter(({ isTraffic }) => isTraffic)
+  const from = traffic[0]?.at ?? at
+  const to = traffic.at(-1)?.at ?? at
+  const requests = recent.filter((request) => from <= request.at && request.at < to)
+  if (requests.length === 0) return undefined
+  return (countMessages(network, at, from) - countMessages(network, at, to)) / requests.length
 }

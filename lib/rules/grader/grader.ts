@@ -74,7 +74,7 @@ export type PlaygroundSpec = {
   mainRequest?: string
   /** Default fields by request type, for fields whose kind in the contract doesn't suggest a useful value. */
   defaults?: { [type: string]: (context: RequestDefaultsContext) => { [field: string]: Json } }
-  /** Makes the main request a read-modify-write: its `field` comes from a read of the same key at the same node. */
+  /** Also offers the main request as a read-modify-write: its `field` comes from a read of the same key at the same node. */
   readBeforeWrite?: { readType: string; field: string }
 }
 

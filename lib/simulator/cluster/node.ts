@@ -2,7 +2,7 @@ import { findContractViolation } from '../protocol/contract.ts'
 import { type Body, isClient, isStartupTopology, type Message, maxIdLength } from '../protocol/message.ts'
 import { createRng } from '../random.ts'
 import { getEpochMs } from '../trace/clock.ts'
-import { isLargeCluster, type Plan } from '../trace/plan.ts'
+import { isLargeCluster, type KeyObserverConfig, type Plan } from '../trace/plan.ts'
 import { getClockOriginMs, getTimerStartMs } from '../trace/start-times.ts'
 import type { EventCause } from './cause.ts'
 import { type Micros, toMicros, toMs } from './event-queue.ts'
@@ -32,6 +32,8 @@ export class SimNode {
   readonly #context: SimContext
   #instance: ProgramInstance | undefined
   #observer: StateObserver | undefined
+  /** Replaces the plan's config once a client has written a new key. It outlives a crash. */
+  #extendedConfig: KeyObserverConfig | undefined
   #incarnation = 0
   #clockOffset: number
   /** Maps each pending timer to the event that set it. */
@@ -65,7 +67,7 @@ export class SimNode {
   start(): void {
     this.#incarnation++
     const { observe, seed, rngIds } = this.#context.plan
-    this.#observer = observe === undefined ? undefined : new StateObserver(observe)
+    this.#observer = observe === undefined ? undefined : new StateObserver(this.#extendedConfig ?? observe)
     const random = createRng(seed, `node ${rngIds?.[this.id] ?? this.id} life ${this.#incarnation}`)
     this.#instance = this.#context.program.create(this.#createHost(random))
     const detail = this.#instance.start()
@@ -145,6 +147,13 @@ export class SimNode {
     const observations = this.#observer.observe(this.#instance, () => this.#sideEffect)
     this.#isObserving = false
     return observations
+  }
+
+  observeKeys(planned: KeyObserverConfig, keys: string[]): void {
+    const config = this.#extendedConfig ?? planned
+    if (keys.every((key) => config.keys.includes(key))) return
+    this.#extendedConfig = { ...config, keys: [...new Set([...config.keys, ...keys])] }
+    this.#observer?.configure(this.#extendedConfig)
   }
 
   #createHost(random: () => number): NodeHost {

@@ -18,11 +18,11 @@ const maxDetailLength = 500
 
 /** Tracks a node's replica state by querying it out of band after every event. */
 export class StateObserver {
-  readonly #config: ObserverConfig
+  #config: ObserverConfig
   /** Safe to reuse, because the program receives copies. */
-  readonly #requests: Body[]
+  #requests: Body[] = []
   /** A preallocated template. Writing past the end of an array is slow when prototypes are frozen. */
-  readonly #emptyReplies: (Body | undefined)[]
+  #emptyReplies: (Body | undefined)[] = []
   #lastReplies: (Body | undefined)[] = []
   #lastValues: unknown[] = []
   #known = new Set<unknown>()
@@ -32,6 +32,12 @@ export class StateObserver {
   #reported = new Set<string>()
 
   constructor(config: ObserverConfig) {
+    this.#config = config
+    this.configure(config)
+  }
+
+  /** A later config may only add keys. */
+  configure(config: ObserverConfig): void {
     this.#config = config
     this.#requests = listReadRequests(config)
     this.#emptyReplies = Array.from(this.#requests, () => undefined)

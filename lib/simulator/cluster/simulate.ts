@@ -7,6 +7,7 @@ import {
   startupLabel,
   timerLabel,
 } from '../trace/event.ts'
+import { listWrittenKeys } from '../trace/observed-keys.ts'
 import type { Plan } from '../trace/plan.ts'
 import { type ExceededCap, ResourceBudget, raisableCaps } from './budget.ts'
 import { createRecordedCause, type EventCause, TimerCause, toCauseField } from './cause.ts'
@@ -63,7 +64,7 @@ export class Simulation implements SimContext {
       restart: (node) => this.#startNode(node, true),
       applyMessageFault: (fault) => this.#deliveries.applyFault(fault),
     }
-    this.#scheduler = new PlanScheduler(plan, this.#queue, context, (sent) => this.#dispatch(sent, undefined))
+    this.#scheduler = new PlanScheduler(plan, this.#queue, context, (sent) => this.#sendRequest(sent))
   }
 
   run(): RunEnd {
@@ -258,6 +259,13 @@ export class Simulation implements SimContext {
       this.#recorder.end(end)
     }
     return this.#end
+  }
+
+  #sendRequest(request: Message): number {
+    const { observe } = this.plan
+    if (observe && 'keys' in observe && observe.addsWrittenKeys)
+      for (const node of this.#nodes.values()) node.observeKeys(observe, listWrittenKeys(request.body))
+    return this.#dispatch(request, undefined)
   }
 
   /** Records and sends a message, and returns its ID. */

@@ -157,6 +157,8 @@ export type SetObserverConfig = { request: Body; reply: string; field: string; c
 /** Sends the request once per key. Error 20 means that the key is absent. */
 export type KeyObserverConfig = SetObserverConfig & {
   keys: string[]
+  /** Also reads any other key, from the moment that a client writes it. A playground can't know its keys in advance. */
+  addsWrittenKeys?: boolean
   /** Treats `field` as an array and observes each element separately, as for the siblings of a key. */
   each?: boolean
   /** The property to observe if a value is an object. */

@@ -111,9 +111,9 @@ function play(number: string) {
   const { grader, runSolution } = getTask(number)
   return {
     grader,
-    start: advancePlan(createPlaygroundPlan(grader, { seed: 1 }), 500),
+    start: advancePlan(createPlaygroundPlan(grader, { nodes: 5, seed: 1 }), 500),
     write: (plan: Plan, node: string) =>
-      sendRequest(grader, plan, node, listRequests(grader, plan, node)[0] as Body),
+      sendRequest(grader, plan, node, listRequests(grader, plan, node)[0] as Body, { readsFirst: true }),
     run: (plan: Plan, ms = 4000) => runSolution(advancePlan(plan, ms)),
   }
 }

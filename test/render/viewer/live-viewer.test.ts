@@ -5,6 +5,7 @@ import { buildNetworkPicture } from '../../../lib/render/pictures/network/pictur
 import {
   createLiveViewer,
   getClusterStatus,
+  getMessagesPerOperation,
   updateLiveViewer,
 } from '../../../lib/render/viewer/live-viewer.ts'
 import { buildViewerFrame } from '../../../lib/render/viewer/table-view.ts'
@@ -141,7 +142,7 @@ test('an empty run has a table, and its clock keeps going', () => {
   const viewer = openFlood(3000)
   expect(viewer.timeline.at(-1)?.at).toBe(3001)
   expect(buildViewerFrame(viewer, 'overview', 10).headline).toBe('No values written yet')
-  expect(getClusterStatus(viewer)).toEqual({ agreement: { kind: 'agree' }, messagesPerOperation: undefined })
+  expect(getClusterStatus(viewer)).toEqual({ agreement: { kind: 'agree' }, messages: 0 })
 })
 
 test('the selection follows the newest value until the user picks one', () => {
@@ -173,7 +174,7 @@ test('a message in flight has not carried its value yet', () => {
   expect(buildNetworkPicture(viewer).links.map(({ hasCarried }) => hasCarried)).toEqual([false, false])
   expect(getClusterStatus(viewer)).toEqual({
     agreement: { kind: 'differ', nodes: ['n2', 'n3'] },
-    messagesPerOperation: 1,
+    messages: 1,
   })
 })
 
@@ -184,7 +185,20 @@ test("the messages of startup don't count toward the cost of an operation", () =
     for (const peer of node.peers) node.send(peer, { type: 'hello' })
   }
   const trace = play(greets, { ...floodSetup, startSpreadMs: 500 }, [broadcast('n1', 1), 49])
-  expect(getClusterStatus(open(trace)).messagesPerOperation).toBe(1)
+  expect(getClusterStatus(open(trace)).messages).toBe(1)
+})
+
+test('the cost of an operation leaves out the gossip of an idle cluster', () => {
+  const pings: ProgramMain = (node) => {
+    node.on('topology', () => ({ type: 'topology_ok' }))
+    node.on('broadcast', () => ({ type: 'broadcast_ok' }))
+    node.on('ping', () => {})
+    if (node.id === 'n1') node.every(100, () => node.send('n2', { type: 'ping' }))
+  }
+  const traffic = [1, 2, 3].flatMap((value) => [{ ...broadcast('n1', value), isTraffic: true }, 999])
+  const { network } = open(play(pings, floodSetup, [broadcast('n1', 0), 10_000, ...traffic, 10_000]))
+  const costs = [9000, 12_500, 14_500, 20_000].map((at) => getMessagesPerOperation(network, at))
+  expect(costs).toEqual([undefined, 10, 10, undefined])
 })
 
 test('steady traffic counts as propagating, and only a stalled value as a difference', () => {

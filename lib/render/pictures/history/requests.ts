@@ -31,7 +31,8 @@ function describeAction({ client, body, quoted, key, version }: RequestEvent, no
   const where = `at ${listNodes(nodes)}`
   const areTold = conjugate(nodes, 'are told', 'is told')
   if (nodes.length > 1 && isWrite(body)) return `${pluralize(nodes.length, body.type)} ${where}`
-  if (Array.isArray(body.blocked)) return `${areTold} to block ${body.blocked.join(', ') || 'no peers'}`
+  if (Array.isArray(body.blocked))
+    return `${areTold} to block ${body.blocked.map(formatContents).join(', ') || 'no peers'}`
   if (body.type === 'heal') return `${areTold} to heal`
   if (quoted !== undefined) return `${conjugate(nodes, 'report')} ${describeMetrics(quoted)}`
   // A store's requests have a prefix, as in vv_write.

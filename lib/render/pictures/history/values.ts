@@ -24,7 +24,8 @@ export function formatKeyed(key: Json | undefined, value: Json): string {
   return (key === undefined ? '' : `${formatTableKey(key)}=`) + formatTableValue(value)
 }
 
-export const formatTableKey = (key: Json) => abbreviateValue(formatKey(String(key)), maxLength, '...')
+export const formatTableKey = (key: Json) =>
+  abbreviateValue(typeof key === 'string' ? formatKey(key) : formatJson(key), maxLength, '...')
 
 /** A timestamp or a version vector, after a space. Empty for anything else. */
 export function formatVersion(version: Json | undefined): string {

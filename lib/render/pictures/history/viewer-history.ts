@@ -1,9 +1,8 @@
 import type { History } from '../../../analysis/history/history.ts'
-import { isObserved } from '../../../analysis/history/moments.ts'
 import { buildRunHistory } from '../../../analysis/history/run-history.ts'
 import type { HistorySubject } from '../../../analysis/history/subject.ts'
 import { compareReplicas } from '../../../analysis/replicas/compare.ts'
-import { isWrite } from '../../../simulator/protocol/message.ts'
+import { hasUnreadKeys } from '../../../simulator/trace/observed-keys.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrap } from '../../format/text.ts'
 import type { RunViewerState } from '../../viewer/viewer-state.ts'
@@ -22,7 +21,7 @@ const maxCellLines = 3
 export function buildViewerHistory(viewer: RunViewerState, width: number): History {
   const { network, focus, at, chart, flow } = viewer
   const { plan } = network.trace
-  const { nodes, replicas, operations } = plan
+  const { nodes, replicas } = plan
   const until = network.isLive ? at : (focus?.at ?? network.propagation.end)
   const build = (subject?: HistorySubject) => buildRunHistory(network, { until, failure: focus, subject })
   const fits = (history: History) => measureCells(history) + captionWidth <= width
@@ -36,8 +35,7 @@ export function buildViewerHistory(viewer: RunViewerState, width: number): Histo
   if (record === undefined) return fits(whole) ? whole : followValue()
 
   const isTall = whole.rows.some(({ cells }) => cells.some(({ entries }) => entries.length > maxCellLines))
-  const hasUnobservedKeys = operations.some(({ body }) => isWrite(body) && !isObserved(body, plan))
-  const followsKey = hasUnobservedKeys || (whole.hasSeveralKeys && (isTall || !fits(whole)))
+  const followsKey = hasUnreadKeys(plan) || (whole.hasSeveralKeys && (isTall || !fits(whole)))
   const store = followsKey ? build({ kind: 'key', key: String(record.key) }) : whole
   // One write says little without its rivals, so a store first gives up the room for its captions.
   return measureCells(store) <= width ? store : followValue()

@@ -1,15 +1,24 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatOffset, formatSkew } from '../../../common/format.ts'
-import { describeAction, formatBody, formatLatency, formatPercent } from '../../../render/format/actions.ts'
+import { findReadBeforeWrite } from '../../../playground/play/requests.ts'
+import {
+  describeAction,
+  formatBody,
+  formatLatency,
+  formatPercent,
+  formatPlannedBody,
+} from '../../../render/format/actions.ts'
 import { describeFailedSearch } from '../../../render/wording/challenge-wording.ts'
 import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
+import type { Body } from '../../../simulator/protocol/message.ts'
+import { getEpochMs } from '../../../simulator/trace/clock.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import type { Intent, KeyBinding } from '../../kit/keys/keymap.ts'
 import { listMessages } from './clock.ts'
 import { requestSave } from './effects.ts'
 import { type ListPicker, openEditor } from './picker.ts'
 import { getFaults, listDefaultRequests, playSlot } from './reduce.ts'
-import { getSelectedNode, hasUnsavedActions, type PlayState } from './state.ts'
+import { getActionTime, getSelectedNode, hasUnsavedActions, type PlayState } from './state.ts'
 
 const { send } = playSlot
 
@@ -93,13 +102,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
     case 'request':
       return {
         title: `Send a request to ${node}`,
-        choices: listDefaultRequests(play).flatMap((body): PickerChoice[] => [
-          { label: `Send ${formatBody(body)}`, intent: send({ kind: 'play-send', body }) },
-          ...unlessChallenge({
-            label: '  Edit its JSON first',
-            intent: send({ kind: 'play-picker', picker: openEditor(body) }),
-          }),
-        ]),
+        choices: listDefaultRequests(play).flatMap((body) => listRequestChoices(play, body)),
       }
     case 'message':
       return {
@@ -174,15 +177,36 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
           },
         ],
       }
-    case 'skew':
+    case 'skew': {
+      const offsetMs = getFaults(play).clockOffsets[node] ?? 0
+      const clockMs = getEpochMs(play.plan) + getActionTime(play) + offsetMs
       return {
         title: `Skew the clock of ${node}`,
-        choices: skewsMs.map((stepMs) => ({
-          label: describeSkew(stepMs, getFaults(play).clockOffsets[node] ?? 0),
-          intent: toIntent({ kind: 'clock-step', node, stepMs }),
-        })),
+        // A correct program may assume that its clock is positive.
+        choices: skewsMs
+          .filter((stepMs) => stepMs > 0 || clockMs + stepMs > 0)
+          .map((stepMs) => ({
+            label: describeSkew(stepMs, offsetMs),
+            intent: toIntent({ kind: 'clock-step', node, stepMs }),
+          })),
       }
+    }
   }
+}
+
+function listRequestChoices({ grader, challenge }: PlayState, body: Body): PickerChoice[] {
+  function offer(label: string, request: Body, readsFirst = false): PickerChoice[] {
+    const choice = { label, intent: send({ kind: 'play-send', body: request, readsFirst }) }
+    const edit = send({ kind: 'play-picker', picker: openEditor(request, readsFirst) })
+    return challenge ? [choice] : [choice, { label: '  Edit its JSON first', intent: edit }]
+  }
+  const field = findReadBeforeWrite(grader, body)?.field
+  if (field === undefined || challenge) return offer(`Send ${formatBody(body)}`, body)
+  const { [field]: _, ...typed } = body
+  return [
+    ...offer(`Send ${formatBody(body)}, a blind write`, body),
+    ...offer(`Read, then send ${formatPlannedBody(body, [field])}`, typed as Body, true),
+  ]
 }
 
 function describeSkew(stepMs: number, offsetMs: number): string {

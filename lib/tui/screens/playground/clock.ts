@@ -1,6 +1,7 @@
 import { toPayloadValue } from '../../../analysis/propagation/propagation.ts'
 import { countPrefix } from '../../../common/collections.ts'
 import { advanceWithTraffic } from '../../../playground/play/requests.ts'
+import { buildViewerHistory } from '../../../render/pictures/history/viewer-history.ts'
 import { advancePlan } from '../../../rules/scenarios/live-plan.ts'
 import { listInFlight, type MessageInFlight } from '../../../rules/scenarios/messages.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
@@ -49,20 +50,23 @@ export function moveClock(play: PlayState, to: number): PlayState {
   return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }
 }
 
-/** In a history, steps by a write, a fault or a change of state. Where there's none, as in the present, it steps by an event. */
+/** In a history, steps by a row or a change of state. Where there's none, as in the present, it steps by an event. */
 export function stepClock(play: PlayState, by: 1 | -1): PlayState {
-  const times = listChangeTimes(play)
+  const times = listStepTimes(play, by === 1 ? play.reached : getClock(play))
   const shown = countPrefix(times, (at) => at <= getClock(play)) - 1
   const changeAt = times[shown + by]
   if (changeAt !== undefined) return moveClock(play, changeAt)
   return by === 1 ? stepForward(play, 'event') : stepBack(play)
 }
 
-/** The changes up to the present. A challenge gets none, because an attack may have to land between two. */
-function listChangeTimes(play: PlayState): number[] {
-  const { viewer, challenge, tab, reached } = play
+/** A challenge gets no such steps, because an attack may have to land between two. */
+function listStepTimes(play: PlayState, until: number): number[] {
+  const { viewer, challenge, tab } = play
   if (!viewer || challenge || tab !== 'Cluster' || !showsHistory(play)) return []
-  return viewer.network.propagation.changeTimes.filter((at) => at >= 0 && at <= reached)
+  const { rows } = buildViewerHistory({ ...viewer, at: until }, Infinity)
+  // A long history merges or leaves out some changes, which get their own rows as it shortens.
+  const times = new Set([...rows.map(({ at }) => at), ...viewer.network.propagation.changeTimes])
+  return [...times].filter((at) => at >= 0 && at <= until).sort((a, b) => a - b)
 }
 
 function stepBack(play: PlayState): PlayState {

@@ -217,7 +217,9 @@ function getEditorKeymap(editor: RequestEditor): Keymap {
     bindings: [
       bind(
         'open',
-        body ? send({ kind: 'play-send', body }) : { kind: 'notice', text: advice },
+        body
+          ? send({ kind: 'play-send', body, readsFirst: editor.readsFirst })
+          : { kind: 'notice', text: advice },
         'Send',
         'send',
       ),

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { formatDuration, formatExactTime, formatList, formatMetric } from '../../../common/format.ts'
 import { localizeCommands } from '../../../course/launcher.ts'
 import { describeAction } from '../../../render/format/actions.ts'
-import { sanitize } from '../../../render/format/text.ts'
+import { pluralize, sanitize } from '../../../render/format/text.ts'
 import { describeBrokenRule } from '../../../render/wording/challenge-wording.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -116,16 +116,16 @@ function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
   }
 }
 
-function describeRun({ end, agreement, messagesPerOperation }: RunSummary): string {
+function describeRun({ end, agreement, messages }: RunSummary): string {
   if (end !== 'finished') return end === 'capped' ? 'reached a limit' : 'stopped with an error'
   const parts = [
     agreement.kind === 'agree' && 'replicas agree',
     agreement.kind === 'rejected' && 'every write rejected',
     agreement.kind === 'wrong' && 'replicas wrong',
     agreement.kind === 'differ' && `replicas differ at ${formatList(agreement.nodes, 3)}`,
-    messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
+    pluralize(messages, 'message'),
   ]
-  return parts.filter(Boolean).join(', ') || 'no errors'
+  return parts.filter(Boolean).join(', ')
 }
 
 function suggestNextAction(play: PlayState, isScreenReader: boolean): string {

@@ -10,7 +10,7 @@ export type ListPicker = { index: number } & (
 )
 
 /** `cursor` is an index into `characters`. */
-export type RequestEditor = { kind: 'editor'; characters: string[]; cursor: number }
+export type RequestEditor = { kind: 'editor'; characters: string[]; cursor: number; readsFirst: boolean }
 
 export type Picker = ListPicker | RequestEditor
 
@@ -20,9 +20,9 @@ export type EditorAction =
   | { kind: 'play-erase' }
 
 /** The cursor starts before the closing brace, where the last value ends. */
-export function openEditor(body: Body): RequestEditor {
+export function openEditor(body: Body, readsFirst: boolean): RequestEditor {
   const characters = [...escapeJson(JSON.stringify(body))]
-  return { kind: 'editor', characters, cursor: characters.length - 1 }
+  return { kind: 'editor', characters, cursor: characters.length - 1, readsFirst }
 }
 
 /** Undefined unless the text is a JSON object with a string `type`. */

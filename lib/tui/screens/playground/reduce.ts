@@ -37,7 +37,7 @@ export type PlayAction =
   | { kind: 'play-error'; error: PlayState['error'] }
   | { kind: 'play-feedback'; feedback: PlayFeedback }
   | { kind: 'play-act'; action: LiveAction }
-  | { kind: 'play-send'; body: Body }
+  | { kind: 'play-send'; body: Body; readsFirst: boolean }
   | { kind: 'play-picker'; picker: Picker | undefined }
   | { kind: 'play-program'; isReference: boolean }
   | { kind: 'play-pause' }
@@ -96,7 +96,9 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
         : { ...next, feedback: { kind: 'acted', action: action.action } }
     }
     case 'play-send':
-      return act(play, (plan) => sendRequest(play.grader, plan, getSelectedNode(play), action.body))
+      return act(play, (plan) =>
+        sendRequest(play.grader, plan, getSelectedNode(play), action.body, { readsFirst: action.readsFirst }),
+      )
     case 'play-picker':
       return { ...play, picker: action.picker, waitedMs: 0, feedback: undefined }
     case 'play-pick-message':
@@ -129,12 +131,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-traffic':
       return { ...play, hasTraffic: !play.hasTraffic }
     case 'play-undo':
-      return {
-        ...discardVerdict(paused),
-        ...play.history.at(-1),
-        history: play.history.slice(0, -1),
-        feedback: { kind: 'undone' },
-      }
+      return undo(paused)
     case 'seek':
       return moveClock(paused, action.to === 'start' ? 0 : play.reached)
     case 'step':
@@ -171,6 +168,21 @@ function getPlanSoFar(play: PlayState): Plan {
   const at = getActionTime(play)
   const { plan, viewer } = play
   return viewer && at < plan.until ? branchFromTrace({ ...viewer.network.trace, plan }, at) : plan
+}
+
+/** The undone action may have caused the error, so the run is tried again. */
+function undo(play: PlayState): PlayState {
+  const { plan, at, reached } = play.history.at(-1) ?? play
+  return {
+    ...discardVerdict(play),
+    // An error can leave the viewer half updated. A copy never counts as the plan on display.
+    plan: play.error ? { ...plan } : plan,
+    at,
+    reached,
+    error: undefined,
+    history: play.history.slice(0, -1),
+    feedback: { kind: 'undone' },
+  }
 }
 
 function reload(play: PlayState): PlayState {

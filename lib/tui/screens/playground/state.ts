@@ -99,7 +99,7 @@ export function needsSideNetwork(play: PlayState): boolean {
 }
 
 /**
- * Table is Cluster without the other panes, so it appears only if those crowd it. Logs appears once the program has logged
+ * Table is Cluster without the network, so it appears only if that crowds it. Logs appears once the program has logged
  * something. Network includes the node's details.
  */
 export function listPlayTabs(play: PlayState) {
@@ -107,7 +107,7 @@ export function listPlayTabs(play: PlayState) {
   const hasNetwork = hasPlaygroundPicture(plan)
   return playTabs
     .filter((tab) => tab !== (hasNetwork ? 'Node' : 'Network'))
-    .filter((tab) => tab !== 'Table' || needsSideNetwork(play) || !showsHistory(play))
+    .filter((tab) => tab !== 'Table' || needsSideNetwork(play))
     .filter((tab) => tab !== 'Chart' || (plan.chart && plan.replicas))
     .filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
     .filter((tab) => tab !== 'Why' || getVerdict(play)?.kind === 'won')

@@ -3,7 +3,7 @@ import { getConvergence } from '../../../analysis/replicas/agreement.ts'
 import { formatList, formatMetric, formatOffset } from '../../../common/format.ts'
 import { formatLatency, formatPercent } from '../../../render/format/actions.ts'
 import { measureWidth, pluralize } from '../../../render/format/text.ts'
-import { getMessagesPerOperation } from '../../../render/viewer/live-viewer.ts'
+import { countMessages, getMessagesPerOperation } from '../../../render/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { Theme } from '../../kit/hooks/use-theme.ts'
 import { getFaults } from './reduce.ts'
@@ -48,13 +48,17 @@ export function formatClusterStatus(
 ): string {
   const convergence = getConvergence(viewer.network, viewer.at)
   const messagesPerOperation = getMessagesPerOperation(viewer.network, viewer.at)
+  const cost =
+    messagesPerOperation === undefined
+      ? pluralize(countMessages(viewer.network, viewer.at), 'message')
+      : `${formatMetric(messagesPerOperation)} msgs/op`
   return [
     convergence === 'agree' && paint('good', `${symbols.passed} replicas agree`),
     convergence === 'rejected' && paint('bad', `${symbols.failed} writes rejected`),
     convergence === 'wrong' && paint('bad', `${symbols.failed} replicas wrong`),
     convergence === 'propagating' && paint('quiet', 'propagating'),
     convergence === 'differ' && paint('warn', 'replicas differ'),
-    !isShort && messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
+    !isShort && cost,
   ]
     .filter(Boolean)
     .join(symbols.separator)

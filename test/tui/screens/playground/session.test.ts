@@ -1,24 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/grader.ts'
 import { UserError } from '../../../../lib/common/user-error.ts'
-import { listActions } from '../../../../lib/playground/play/actions.ts'
 import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
 import { buildViewerHistory } from '../../../../lib/render/pictures/history/viewer-history.ts'
-import { getClusterStatus } from '../../../../lib/render/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../../lib/render/viewer/viewer-state.ts'
-import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
-import type {
-  PlaygroundServices,
-  PlaygroundSetup,
-} from '../../../../lib/tui/kit/store/playground-services.ts'
 import { getFaults } from '../../../../lib/tui/screens/playground/reduce.ts'
-import { getClock, isAtAbnormalEnd, type PlayState } from '../../../../lib/tui/screens/playground/state.ts'
+import { getClock, isAtAbnormalEnd } from '../../../../lib/tui/screens/playground/state.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import retry from '../../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { runPlan } from '../../../support/run.ts'
-import { fakeServices, manualClock } from '../../fakes.ts'
-import { flushPromises, inspect, startSession, toKeys } from '../../start-session.ts'
+import { flushPromises, inspect } from '../../start-session.ts'
+import { startPlayground } from './start-playground.ts'
 
 const throwOnBroadcast: ProgramMain = (node) => {
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -26,88 +18,6 @@ const throwOnBroadcast: ProgramMain = (node) => {
   node.on('broadcast', () => {
     throw new Error('oops')
   })
-}
-
-/** Opens the playground from the task screen. An undefined program doesn't build. */
-async function startPlayground(
-  setup: Partial<PlaygroundSetup> = {},
-  overrides: Partial<PlaygroundServices> = {},
-) {
-  const clock = manualClock()
-  const world = {
-    program: flood as ProgramMain | undefined,
-    onSave: undefined as (() => void) | undefined,
-    built: [] as string[],
-    simulated: [] as Plan[],
-    openRuns: 0,
-    delay: Promise.resolve(),
-  }
-  const playground: PlaygroundServices = {
-    ...fakeServices().playground,
-    load: async (task, run) => ({
-      task,
-      grader,
-      plan: run?.plan ?? createPlaygroundPlan(grader, { seed: 1 }),
-      at: run?.at ?? 1,
-      ownFile: 'own.ts',
-      referenceFile: 'reference.ts',
-      isReference: false,
-      isStub: false,
-      isPlaying: !run,
-      hasTraffic: false,
-      ...setup,
-    }),
-    async build(file) {
-      const { program } = world
-      world.built.push(file)
-      if (!program) return { error: { message: 'syntax error', line: 3 } }
-      world.openRuns++
-      const runTo = async (plan: Plan) => {
-        world.simulated.push(plan)
-        await world.delay
-        return runPlan(program, plan).trace
-      }
-      return { run: { runTo, close: () => void world.openRuns-- } }
-    },
-    save: async () => ({ file: 'saved', command: 'replay' }),
-    ...overrides,
-  }
-  const watch = (_file: string, onChange: () => void) => {
-    world.onSave = onChange
-    return () => {
-      world.onSave = undefined
-    }
-  }
-  const { session, leaveRequests } = startSession({ playground, clock, watch })
-  const press = async (...keys: string[]) => {
-    for (const key of keys.flatMap(toKeys)) {
-      session.press(key)
-      await flushPromises()
-    }
-  }
-  await press('enter', 'p')
-  const play = () => inspect(session).play as PlayState
-  return {
-    session,
-    leaveRequests,
-    clock,
-    world,
-    press,
-    play,
-    actions: () => listActions(play().plan).map(({ action }) => action),
-    agreement: () => getClusterStatus(play().viewer as RunViewerState).agreement,
-    async tick(count: number) {
-      for (let index = 0; index < count; index++) {
-        clock.advance(100)
-        await flushPromises()
-      }
-    },
-    async saveFile(program: unknown) {
-      world.program = program as ProgramMain | undefined
-      world.onSave?.()
-      await flushPromises()
-    },
-  }
 }
 
 describe('the clock', () => {
@@ -143,6 +53,20 @@ describe('the clock', () => {
       hiddenRows.push(total - countRows())
     }
     expect(hiddenRows).toEqual([1, 2, 1, 0])
+  })
+
+  it('steps by a row that changes no state', async () => {
+    const { press, play } = await startPlayground()
+    const countRows = () => buildViewerHistory(play().viewer as RunViewerState, 80).rows.length
+    const read = ['enter', 'down', 'down', 'enter']
+    await press('enter', 'enter', ':advance', ...read, ':skew', 'enter', ...read)
+    const total = countRows()
+    const hiddenRows = []
+    for (const key of ['left', 'left', 'left', 'right', 'right']) {
+      await press(key)
+      hiddenRows.push(total - countRows())
+    }
+    expect(hiddenRows).toEqual([1, 2, 3, 2, 1])
   })
 
   it('waits while the action list is open', async () => {
@@ -303,6 +227,17 @@ it('asks before esc discards actions', async () => {
   expect(inspect(session).play?.picker?.kind).toBe('leave')
   await press('enter')
   expect(inspect(session).screen).toBe('task')
+})
+
+it('clears an error when its action is undone', async () => {
+  const { press, play, world } = await startPlayground()
+  world.delay = Promise.reject(new Error('oops'))
+  await press('x')
+  expect(play().error).toBeDefined()
+  world.delay = Promise.resolve()
+  await press(':undo')
+  expect(play().error).toBeUndefined()
+  expect(play().shown?.plan).toBe(play().plan)
 })
 
 it('pauses at the size limit', async () => {

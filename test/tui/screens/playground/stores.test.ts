@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest'
+import {
+  completeRequest,
+  createChallengePlan,
+  findBrokenRule,
+} from '../../../../lib/playground/challenges/rules.ts'
+import { addOpeningWrite } from '../../../../lib/playground/play/requests.ts'
+import {
+  createPlaygroundPlan,
+  createTaskPlan,
+  preparePlanForPlayground,
+} from '../../../../lib/playground/play/setup.ts'
+import { paintPlain } from '../../../../lib/render/format/paint.ts'
+import { unicodeSymbols } from '../../../../lib/render/format/symbols.ts'
+import { buildViewerHistory } from '../../../../lib/render/pictures/history/viewer-history.ts'
+import type { RunViewerState } from '../../../../lib/render/viewer/viewer-state.ts'
+import { getClockOffset } from '../../../../lib/rules/scenarios/active-faults.ts'
+import { applyAction } from '../../../../lib/rules/scenarios/live-plan.ts'
+import type { Body } from '../../../../lib/simulator/protocol/message.ts'
+import { listUnreadKeys } from '../../../../lib/simulator/trace/observed-keys.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { listActionLines } from '../../../../lib/tui/screens/playground/action-log.ts'
+import { listPlayTabs } from '../../../../lib/tui/screens/playground/state.ts'
+import lww from '../../../../solutions/4-epidemic-crdts/3-lww-kv/solution.ts'
+import vectors from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
+import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
+import { loadTask } from '../../../runtime/sandbox/harness.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { startPlayground } from './start-playground.ts'
+
+const theme = { paint: paintPlain, symbols: unicodeSymbols }
+const writeName = { type: 'write', key: 'name', value: 'alice' }
+const mergeName = { type: 'kv_merge', entries: { name: { value: 'alice', ts: 1, node: 'n1' } } }
+
+/** Opens a cluster on which x = 1 has spread. */
+async function openStore(task: string, program: unknown, plan?: Plan) {
+  const { grader } = await loadTask(task)
+  const start = addOpeningWrite(grader, plan ?? createPlaygroundPlan(grader, { seed: 1 }))
+  const playground = await startPlayground({ grader, plan: start })
+  const { press, play, saveFile, session } = playground
+  await saveFile(program)
+  await press(':advance')
+  async function send(body: Body) {
+    await press('enter', 'down', 'enter', 'end')
+    for (const key of [...Array<string>(60).fill('backspace'), ...JSON.stringify(body)]) session.press(key)
+    await press('enter')
+  }
+  const getCells = () => buildViewerHistory(play().viewer as RunViewerState, 76).rows.at(-1)?.cells ?? []
+  return { ...playground, send, getCells }
+}
+
+describe('a key that the user chose', async () => {
+  const { grader } = await loadTask('4.3')
+  const withFixedKeys = createTaskPlan(grader, { count: 3, seed: 1, topology: undefined })
+  const saved = applyAction(withFixedKeys, { kind: 'request', node: 'n1', body: writeName, timeoutMs: 100 })
+
+  it.each([
+    ['a write', writeName, undefined],
+    ['a merge', mergeName, undefined],
+    ['a write in a graded run', writeName, { ...withFixedKeys, scenario: 'graded' }],
+  ])('is observed after %s, an undo and a restart', async (_name, body, plan) => {
+    const { press, send, agreement } = await openStore('4.3', lww, plan)
+    await press('b', 'enter', ':advance')
+    await send(body)
+    expect(agreement()).toEqual({ kind: 'differ', nodes: ['n2', 'n3'] })
+    await press('r', 'b')
+    expect(agreement().kind).toBe('agree')
+    await press(':undo', 'end')
+    expect(agreement().kind).toBe('differ')
+    await press('b', 'down', 'x', 'x', ':advance')
+    expect(agreement().kind).toBe('agree')
+  })
+
+  it.each([
+    ['playground', 'agree'],
+    ['graded', 'unobserved'],
+  ])("in a saved %s plan that doesn't list it gives %s", async (scenario, kind) => {
+    const { agreement } = await openStore('4.3', lww, preparePlanForPlayground({ ...saved, scenario }))
+    expect(agreement().kind).toBe(kind)
+  })
+
+  it.each([
+    ['4.3', 'write', lww],
+    ['4.4', 'vv_write', vectors],
+  ])('can be an object, which a node of %s rejects', async (task, type, program) => {
+    const { send, play, agreement } = await openStore(task, program)
+    await send({ type, key: { toString: 1 }, value: 1 })
+    expect([play().error, agreement().kind]).toEqual([undefined, 'agree'])
+    expect(play().viewer?.network.index.operations.at(-1)?.reply?.body.code).toBe(12)
+  })
+})
+
+it('observes every key that a challenge offers, and accepts an attack without an epoch', () => {
+  for (const { grader, challenge } of shippedChallenges) {
+    const { epochMs: _, ...plan } = createChallengePlan(grader, challenge)
+    const requests = challenge.requests.map((request) => completeRequest(grader, plan, 'n1', request))
+    expect(requests.flatMap((body) => listUnreadKeys(body, plan))).toEqual([])
+    expect(findBrokenRule(grader, challenge, plan)).toBeUndefined()
+  }
+})
+
+it("claims no agreement once a node can't be read", async () => {
+  const breaksLater: ProgramMain = (node) => {
+    let isBroken = false
+    node.on('write', () => {
+      isBroken = node.id === 'n2'
+      return { type: 'write_ok', ts: 1 }
+    })
+    node.on('kv_read', ({ key }) => {
+      if (key !== 'x') throw node.error(20, 'Not found')
+      return { type: isBroken ? 'oops' : 'kv_read_ok', value: 1, ts: 1 }
+    })
+  }
+  const { press, agreement } = await openStore('4.3', breaksLater)
+  expect(agreement().kind).toBe('agree')
+  await press('down', 'enter', 'enter')
+  expect(agreement().kind).toBe('unobserved')
+})
+
+it('adds a sibling with a blind write, and replaces both after a read', async () => {
+  const { press, play, getCells } = await openStore('4.4', vectors)
+  const listVersions = () => getCells()[1]?.entries.map(({ version }) => version)
+  await press('down', 'enter', 'enter')
+  expect(listVersions()).toEqual([{ c1: 1 }, { c2: 1 }])
+  await press('enter', 'down', 'down', 'enter')
+  expect(listVersions()).toEqual([{ c1: 1, c2: 2 }])
+  expect(listActionLines(play(), theme).at(-1)).toContain('"context":{"c1":1,"c2":1}')
+})
+
+it('has short timestamps, and never sets a clock below zero', async () => {
+  const { press, play, getCells } = await openStore('4.3', lww)
+  expect(getCells()[0]?.entries[0]?.version).toBe(100.001)
+  await press(':skew', 'end', 'enter', ':skew', 'end', 'enter')
+  expect(getClockOffset(play().plan, 'n1', play().at)).toBe(-70_000)
+})
+
+it('keeps its tabs in steady traffic', async () => {
+  const { press, play } = await openStore('4.3', lww)
+  const tabs = listPlayTabs(play())
+  await press('t', ':advance', ':advance')
+  expect(listPlayTabs(play())).toEqual(tabs)
+})
