@@ -22,7 +22,7 @@ export function findStoreWrites(index: TraceIndex, writeType: string): StoreWrit
   const writes = index.operations.flatMap((operation): StoreWrite[] => {
     const { request, node, sent, reply } = operation
     const [received] = sent.deliveries
-    if (request.type !== writeType || received === undefined) return []
+    if (request.type !== writeType || received === undefined || typeof request.key !== 'string') return []
     const { key, value } = request as { key: string; value: Json } & typeof request
     const acknowledged = reply?.body.type === `${writeType}_ok` ? sent.reply?.event : undefined
     return [{ key, value, entryId: formatStoreEntry(key, value), node, operation, received, acknowledged }]

@@ -121,10 +121,10 @@ it('adds a sibling with a blind write, and replaces both after a read', async ()
   const { press, play, getCells } = await openStore('4.4', vectors)
   const listVersions = () => getCells()[1]?.entries.map(({ version }) => version)
   await press('down', 'enter', 'enter')
-  expect(listVersions()).toEqual([{ c1: 1 }, { c2: 1 }])
+  expect(listVersions()).toEqual([{ c4: 1 }, { c5: 1 }])
   await press('enter', 'down', 'down', 'enter')
-  expect(listVersions()).toEqual([{ c1: 1, c2: 2 }])
-  expect(listActionLines(play(), theme).at(-1)).toContain('"context":{"c1":1,"c2":1}')
+  expect(listVersions()).toEqual([{ c4: 1, c5: 2 }])
+  expect(listActionLines(play(), theme).at(-1)).toContain('"context":{"c4":1,"c5":1}')
 })
 
 it('has short timestamps, and never sets a clock below zero', async () => {
