@@ -106,12 +106,18 @@ function losesToOlderWrite(run: Run) {
     `x = ${lostValue} at ${last.node} lost to x = ${winningValue}, ` +
     `which ${winner.node} wrote ${format.time(gapMs)} earlier.`
   if (gapMs < minGapMs) return notMet(`${message} It must be at least 3 s.`)
+  const lostAt = getStoreHistory(run).spansOfEntry(last.node, last).at(-1)?.endEvent?.at ?? last.received.at
+  const loss = `${last.node} lost x = ${lostValue} to the older write.`
   return failRequest(last.operation, {
     reason: 'newest-write-lost',
     message,
     value: last.entryId,
     winners: [last.entryId],
-    steps: [step.requested(winner.operation), step.replied(winner.operation)],
+    steps: [
+      step.requested(winner.operation),
+      step.replied(winner.operation),
+      step.cause(step.missing(lostAt, loss, { node: last.node })),
+    ],
   })
 }
 

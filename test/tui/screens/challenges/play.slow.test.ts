@@ -176,7 +176,9 @@ it.each([
 it('marks the write that lost, although its timestamp was older', async () => {
   const { perform } = await openChallenge('4.3 older-wins')
   await perform(`${solutions['4.3 older-wins']} g`)
-  expect(await perform('tab')).toMatch(/1 ✗ 1 ✗ 1 ✗.*Lost write: x = 2/)
+  const table = await perform('tab')
+  expect(table).toMatch(/1 @162\S* 1 @162\S* ✗ 1 @162/)
+  expect(table).toMatch(/n2 lost x = 2 to the older write/)
 })
 
 it("shows the goal, the moves and the win of 1.2's first challenge", async () => {
