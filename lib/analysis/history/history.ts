@@ -76,7 +76,7 @@ export type NodeState = {
 export type HistoryEntry = { id: number | string; value: Json; key?: string; version?: Json | undefined }
 
 export type HistoryEvent =
-  /** `quoted` is the part of the reply that an example is about. Other runs get the whole `reply`, their `key` and a write's `version`. */
+  /** `quoted` is the part of the reply that an example is about. Other runs get the whole `reply`, their `key` and, with `hasClocks`, the node's `clock`. */
   | {
       kind: 'request'
       client: string
@@ -86,7 +86,7 @@ export type HistoryEvent =
       quoted?: Json | undefined
       key?: Json | undefined
       reply?: Body | undefined
-      version?: Json | undefined
+      clock?: number | undefined
     }
   /** `from` is the peer whose message caused the change, and `via` is that message's type. */
   | {

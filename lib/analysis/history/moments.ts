@@ -16,7 +16,7 @@ import { isAck } from '../propagation/traffic.ts'
 import { isUnreadable } from '../propagation/unreadable.ts'
 import type { HistoryEntry, HistoryEvent, NodeState, RequestOutcome, SendFailure } from './history.ts'
 import { belongsToSubject, type HistorySubject, type Observed } from './subject.ts'
-import { createVersionReader } from './versions.ts'
+import { createWriterClocks } from './writer-clocks.ts'
 
 /** An event, and the state of each node just after it, in the order of the columns. `id` is its trace event's, if it has one. */
 export type HistoryMoment = { at: number; id?: number; event: HistoryEvent; states: NodeState[] }
@@ -52,8 +52,9 @@ export const listColumns = memoizePerRun(({ trace }: NetworkView) =>
 /** The moments of a run that has a replica model, including those of its startup. */
 export function listMoments(network: NetworkView, options: MomentOptions): HistoryMoment[] {
   const { until, subject, pickedMessages } = options
-  const isLww = isLwwMode(network)
-  const versions = createVersionReader(network)
+  const clocks = isLwwMode(network) ? createWriterClocks(network) : undefined
+  const getVersion = ({ value, version }: Observed & { version?: Json }) =>
+    clocks ? clocks.ofEntry(value) : version
   const run = new Run(network.trace, network.index)
   const nodes = listColumns(network)
   const states = new Map<string, NodeState>()
@@ -67,7 +68,7 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
   const events = options.events.filter(({ at }) => at <= until)
   const changes = events
     .filter((event) => 'value' in event)
-    .filter(({ kind }) => kind !== 'restamp' || !isLww)
+    .filter(({ kind }) => kind !== 'restamp' || clocks === undefined)
   const changesByCause = groupBy(changes, (change) => {
     const cause = run.trace.events[change.cause ?? -1]
     return cause?.at === change.at ? cause : change
@@ -88,9 +89,7 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     const [{ node }] = own
     const before = getState(node)
     const listEntries = (...kinds: TraceEvent['kind'][]) =>
-      own
-        .filter(({ kind }) => kinds.includes(kind))
-        .map((change) => toEntry(change, versions.ofEntry(change)))
+      own.filter(({ kind }) => kinds.includes(kind)).map((change) => toEntry(change, getVersion(change)))
     const gained = listEntries('learn', 'repeat')
     const dropped = listEntries('forget')
     const restamped = listEntries('restamp')
@@ -140,7 +139,7 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
       })
     const request = { kind: 'request', client, node, body, outcome } as const
     if (options.spellsOutRequests)
-      return { ...request, key: body.key, reply, version: versions.ofWrite(operation, reply) }
+      return { ...request, key: body.key, reply, clock: clocks?.ofWrite(operation) }
     return { ...request, quoted: options.replyField === undefined ? undefined : reply?.[options.replyField] }
   }
 

@@ -51,9 +51,7 @@ const spacePlaceholder = '\uE001'
 /** Wraps strictly to `width`, breaking words if needed and preserving the indent. */
 export function hardWrap(line: string, width: number): string[] {
   const indent = (/^ */.exec(line)?.[0] ?? '').slice(0, width / 2)
-  return wrapLines(line.trimStart(), width - indent.length, true).map(
-    (part) => indent + part.replaceAll(spacePlaceholder, ' '),
-  )
+  return wrapLines(line.trimStart(), width - indent.length, true).map((part) => indent + part)
 }
 
 /** Wraps unstyled text after spaces or commas. Much faster than `hardWrap`, unless a character is wide. */

@@ -48,12 +48,10 @@ it("shows the writers' clocks in lww mode, and marks only the node that rejected
 })
 
 it("shows each node's own timestamp for a value", async () => {
-  const { rows } = await tell('4.3-merge-restamps.js')
-  const entries = rows.flatMap(({ cells }) => cells).flatMap((cell) => cell.entries)
-  const written = rows
-    .flatMap(({ events }) => events)
-    .flatMap((event) => ('version' in event ? event.version : []))
-  expect(entries.some(({ version }) => typeof version === 'number' && !written.includes(version))).toBe(true)
+  const history = await tell('4.3-merge-restamps.js')
+  const versions = history.rows.flatMap(({ cells }) => cells[1]?.entries[0]?.version ?? [])
+  // The reply to the write had the first, and the reply to the client's read had the last.
+  expect([versions[0], versions.at(-1)]).toEqual([1000.1, 1004.81])
 })
 
 it("says nothing about a state that it couldn't read", async () => {

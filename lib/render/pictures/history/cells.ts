@@ -134,7 +134,11 @@ export function listLegend(table: History, { network }: Symbols): string[] {
     ...(table.cellKind === 'entries' ? cells : []).flatMap(({ entries }) =>
       entries.map(({ version }) => version),
     ),
-    ...events.map((event) => (event.kind === 'request' && isWrite(event.body) ? event.version : undefined)),
+    ...events.map((event) =>
+      event.kind === 'request' && isWrite(event.body)
+        ? (event.clock ?? event.reply?.ts ?? event.reply?.vc)
+        : undefined,
+    ),
   ]
   const isStore = table.model === 'register-store'
   const hasMerges = events.some((event) => event.kind === 'request' && 'entries' in event.body)

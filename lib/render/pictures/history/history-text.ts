@@ -5,7 +5,6 @@ import { paintPlain } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { type Symbols, screenReaderSymbols, unicodeSymbols } from '../../format/symbols.ts'
 import {
-  attachUnits,
   hardWrap,
   makeNonBreaking,
   measureWidth,
@@ -14,6 +13,7 @@ import {
   sanitize,
   wrap,
   wrapIndented,
+  wrapSentence,
 } from '../../format/text.ts'
 import { getCheckBadge } from '../../wording/check-wording.ts'
 import { listCaptions, maxSmallTableNodes } from './captions.ts'
@@ -190,7 +190,10 @@ function renderCaption({ captions, errors }: RowText, { width, paint }: RenderOp
   const joined = joinPhrases(phrases)
   return measureWidth(joined) <= width
     ? [joined]
-    : phrases.flatMap((phrase) => hardWrap(attachUnits(phrase), width))
+    : [
+        ...captions.flatMap((caption) => wrapSentence(caption, width)),
+        ...errors.flatMap((error) => wrap(paint('bad', error), width)),
+      ]
 }
 
 /** For a screen reader, or a terminal that is too narrow for the columns. Nodes in the same state are named together. */

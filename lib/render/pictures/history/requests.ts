@@ -27,7 +27,7 @@ export function describeRequest(request: RequestEvent, nodes: string[]): string 
   return describeAction(request, nodes) + describeOutcome(request)
 }
 
-function describeAction({ client, body, quoted, key, version }: RequestEvent, nodes: string[]): string {
+function describeAction({ client, body, quoted, key, clock }: RequestEvent, nodes: string[]): string {
   const where = `at ${listNodes(nodes)}`
   const areTold = conjugate(nodes, 'are told', 'is told')
   if (nodes.length > 1 && isWrite(body)) return `${pluralize(nodes.length, body.type)} ${where}`
@@ -39,15 +39,15 @@ function describeAction({ client, body, quoted, key, version }: RequestEvent, no
   const verb = body.key === undefined ? body.type : body.type.replace(/^[a-z]+_/, '')
   // A version vector counts each client's writes, so there it matters which client this is.
   const action = body.type.startsWith('vv_') ? `${client} ${verb}s` : verb
-  return [action, describeArguments(body, key, version), where].filter(Boolean).join(' ')
+  return [action, describeArguments(body, key, clock), where].filter(Boolean).join(' ')
 }
 
-function describeArguments(body: Body, key: Json | undefined, version: Json | undefined): string {
+function describeArguments(body: Body, key: Json | undefined, clock: number | undefined): string {
   if (isRecord(body.entries))
     return listBriefly(Object.entries(body.entries).map(describeMergedEntry)) || 'nothing'
   if (Array.isArray(body.elements)) return listBriefly(body.elements.map(formatTableValue)) || 'nothing'
   const written = getWritten(body)
-  if (written !== undefined) return formatKeyed(key, written) + formatVersion(version)
+  if (written !== undefined) return formatKeyed(key, written) + formatVersion(clock)
   if (body.key !== undefined) return key === undefined ? '' : formatTableKey(key)
   return hasFields(body) ? `with ${describeFields(body)}` : ''
 }
@@ -59,12 +59,15 @@ function describeMergedEntry([key, entry = null]: [string, Json | undefined]): s
   return formatKeyed(key, entry.value ?? null) + formatVersion(entry.ts) + writer
 }
 
-function describeOutcome({ outcome, body, reply }: RequestEvent): string {
+function describeOutcome({ outcome, body, reply, clock }: RequestEvent): string {
+  const version = formatVersion(reply?.ts ?? reply?.vc)
+  // Beside the value, this would seem to have come from the client.
+  const returned = version && clock === undefined ? `: returns${version}` : ''
   switch (outcome) {
     case 'ok':
-      return reply && !isWrite(body) ? describeReply(reply) : ''
+      return reply && !isWrite(body) ? describeReply(reply) : returned
     case 'no-change':
-      return ': no visible change'
+      return returned ? `${returned}, with no visible change` : ': no visible change'
     case 'error':
       return reply?.code === keyDoesNotExist ? ': not found' : ': rejected'
     case 'pending':

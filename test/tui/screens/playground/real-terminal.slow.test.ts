@@ -65,9 +65,9 @@ describe('the playground in a real terminal', () => {
       `\r${keys.down}\r${keys.end}${'\b'.repeat(80)}{"type":"write","key":"x","value":"${value}"}\r`
     await press(':skew\r\r', 'n1 clock +60 s')
     await press('b\r', 'cut n1')
-    await press(`${write('old')}${advance(1)}`, /write x=old @/)
+    await press(`${write('old')}${advance(1)}`, /write x=old at/)
     await press(keys.down, /↓ n2/)
-    await press(`${write('new')}${advance(1)}`, /write x=new @/)
+    await press(`${write('new')}${advance(1)}`, /write x=new at/)
     await press(`b${advance(5)}`, /(old +){5}.*Lost write: x = "new".*replicas agree/s)
   })
 
