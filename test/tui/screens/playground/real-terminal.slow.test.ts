@@ -68,7 +68,7 @@ describe('the playground in a real terminal', () => {
     await press(`${write('old')}${advance(1)}`, /write x=old at/)
     await press(keys.down, /↓ n2/)
     await press(`${write('new')}${advance(1)}`, /write x=new at/)
-    await press(`b${advance(5)}`, /(old +){5}.*Lost write: x = "new".*replicas agree/s)
+    await press(`b${advance(5)}`, /(old @[\d.]+ +){3}.*Lost write: x = "new".*replicas agree/s)
   })
 
   it('opens a running cluster without a workspace, and exits with 130 on Ctrl-C', async () => {
