@@ -23,6 +23,7 @@ import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { describeLead, getOfferedRun } from '../support/lead.ts'
 import { selectTasks } from '../support/select-tasks.ts'
+import { inspectChecks } from './can-fail.ts'
 import { listInspections } from './inspect.ts'
 
 const { values } = parseArgs({
@@ -58,9 +59,22 @@ async function inspectReplays(): Promise<void> {
   }
 }
 
+const gradedSolutions: ExampleProgram[] = []
+
+async function inspectGraders(): Promise<void> {
+  for (const solution of gradedSolutions.filter(({ task }) => !isOptional(task))) {
+    const { task } = solution
+    const file = path.relative(root, path.join(task.folder, 'grader', 'grader.ts'))
+    const reports = offeredReplays.filter(({ program }) => program.task === task).map(({ report }) => report)
+    for (const inspection of await inspectChecks(solution, reports, sandbox))
+      inspections.push({ file, ...inspection })
+  }
+}
+
 /** Records each claim's first error, because throwing it would end the grading. */
 function observe(program: ExampleProgram) {
   const file = path.relative(root, program.file)
+  if (program.kind === 'solution') gradedSolutions.push(program)
   const pending = listInspections(program)
   const errors = new Map<string, string>()
   return (event: GradeEvent) => {
@@ -84,6 +98,7 @@ const maxVariants = values.short ? 0 : Infinity
 const options = { root, track: loadTrack(root), tasks, seeds: 1, maxVariants, sandbox, now: () => 0, observe }
 const report = await runDevCheck(options)
   .finally(inspectReplays)
+  .finally(inspectGraders)
   .finally(() => sandbox.close())
 
 /** An entry passes if all its boolean fields are true. */
