@@ -3,9 +3,7 @@ import { crashCheckId, listCrashSteps } from '../rules/checks/crash-steps.ts'
 import { addErrorSteps } from '../rules/checks/error-steps.ts'
 import { fail } from '../rules/checks/finding.ts'
 import { Run } from '../rules/checks/run.ts'
-import { step } from '../rules/checks/steps.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
-import { describeMissingPeers } from './exit-context.ts'
 import { describeLimit } from './limit-reached.ts'
 import type { CheckResult, Report } from './report.ts'
 
@@ -18,10 +16,9 @@ export function createCrashCheck({ fatalError, verdict }: Report, trace: Trace):
   const { scenario, seed, shrunkFrom } = plan
   const run = new Run(trace)
   const message = [fatalError, ...describeLimit(plan)].join(' ')
-  const notes = describeMissingPeers(trace).map((text) => step.note(end.at, text))
   const violation = addErrorSteps(
     run,
-    fail({ reason: end.kind, message, at: end.at, steps: [...notes, ...listCrashSteps(run)] }),
+    fail({ reason: end.kind, message, at: end.at, steps: listCrashSteps(run) }),
   )
   const { steps } = shrunkFrom ? addContextSteps(run, violation) : violation
   return {

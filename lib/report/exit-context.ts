@@ -28,14 +28,17 @@ export function describeExitContext(trace: Trace): string[] {
     notes.push(
       `The last message it got was ${formatValue(last.body)} from ${last.src}, at ${formatTime(last.at)}.`,
     )
-  notes.push(...describeMissingPeers(trace))
+  if (end.kind === 'stuck') notes.push(...describeMissingPeers(trace))
   if (start?.kind === 'start' && start.isRestart)
     notes.push(`${node} restarted at ${formatTime(start.at)} with empty state.`)
   return [...notes, ...describeLoopLog(trace)]
 }
 
-/** Says nothing if shrinking removed the peers, because the error also happens with them. */
-export function describeMissingPeers({ plan, end }: Trace): string[] {
+/**
+ * A loop that draws peers until it has enough never ends without any, and a hang's report has no values to show that.
+ * Says nothing if shrinking removed the peers, because the program also hangs with them.
+ */
+function describeMissingPeers({ plan, end }: Trace): string[] {
   const { nodes, topology, shrunkFrom } = plan
   if (!('node' in end) || end.node === '' || (shrunkFrom?.nodes ?? 0) > nodes.length) return []
   if (nodes.length === 1) return [`${end.node} is alone in this run: it has no peers.`]

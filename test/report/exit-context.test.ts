@@ -23,8 +23,23 @@ function describeThrow(plan: Partial<Plan>, during = timerLabel) {
   return describeExitContext({ ...trace, end })
 }
 
-it('notes that the node has no neighbors', () => {
-  expect(describeThrow({ topology: { n1: [], n2: [] } })).toEqual([expect.stringContaining('n2')])
+it('notes that the node has no neighbors or peers only if it hangs', () => {
+  for (const topology of [{ n1: [], n2: [] }, { n2: [] }]) {
+    const { trace } = simulateProgram(storeOnlyProgram, { topology })
+    const end = { kind: 'stuck', at: 0, node: 'n2', while: timerLabel } as RunEnd
+    expect(describeExitContext({ ...trace, end })).toEqual([expect.stringContaining('n2')])
+    expect(describeThrow({ topology })).toEqual([])
+  }
+})
+
+it('says that an undefined destination may come from having no peers', () => {
+  const mentionsPeers = (nodes: string[]) => {
+    const { end } = simulateProgram((node) => node.send(node.peers[5] as string, { type: 'x' }), {
+      nodes,
+    }).trace
+    return end.kind === 'threw' && end.error.includes('peers')
+  }
+  expect([['n1'], ['n1', 'n2']].map(mentionsPeers)).toEqual([true, false])
 })
 
 it('notes when the node restarted', () => {

@@ -82,7 +82,7 @@ function buildSpread(
       label: node,
       nodes: [node],
       arrivesAt: at,
-      note: `${formatTime(at - first.at)}${kind === 'timer' ? '' : ` from ${from}`}`,
+      note: `by ${formatTime(at - first.at)}${kind === 'timer' ? '' : `, via ${from}`}`,
       isWrong: isLate(at),
     }
   })
@@ -94,7 +94,7 @@ function buildSpread(
       label: nodes.length === 1 ? last.node : `${nodes.length} others`,
       nodes,
       arrivesAt: last.at,
-      note: `${nodes.length === 1 ? '' : 'all by '}${formatTime(last.at - first.at)}`,
+      note: `${nodes.length === 1 ? '' : 'all '}by ${formatTime(last.at - first.at)}`,
       isWrong: isLate(last.at),
     })
   }

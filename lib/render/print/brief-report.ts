@@ -25,6 +25,7 @@ import {
   renderOmittedRuns,
   renderRealTimeNote,
   renderReport,
+  renderReportDetails,
   renderVerdict,
 } from './report-text.ts'
 
@@ -73,12 +74,24 @@ export function renderVerboseReport(report: Report, style: PrintOptions & { base
   return joinParagraphs([details, renderOutcome(report, style), nextStep])
 }
 
-/** The full report. It has a next step only if it's too tall, and so repeats a failure's reason. */
+/**
+ * Every failure in full, and one line for the other checks. If there's nothing to explain, it lists those that passed.
+ * It has a next step only if it's too tall, and so repeats a failure's reason.
+ */
 export function renderFullReport(report: Report, style: PrintOptions & { base: string }): string[] {
-  const lines = renderReport(report, style)
-  if (fits(lines, style)) return lines
-  if (report.verdict !== 'passed') return renderVerboseReport(report, style)
-  return report.explanation ? joinParagraphs([lines, renderReason(report, style)]) : lines
+  const hasPassed = report.verdict === 'passed'
+  const hasReason = !hasPassed || report.explanation !== undefined
+  const checks = report.checks.filter(({ status }) =>
+    hasReason ? status === 'failed' : status !== 'skipped',
+  )
+  const tally = describeTally(report)
+  const lines = joinParagraphs([
+    renderHeader(report, style),
+    ...renderReportDetails({ ...report, checks }, style),
+    tally === '' ? [] : wrap(style.paint('quiet', tally), style.width),
+  ])
+  if (fits(lines, style) || !hasReason) return lines
+  return joinParagraphs([lines, renderReason(report, style), hasPassed ? [] : renderNextStep(report, style)])
 }
 
 function renderNextStep(
@@ -183,9 +196,13 @@ function renderReplay(report: Report, style: ReportRenderOptions): string[] {
   )
 }
 
+function renderTally(report: Report, { paint, width }: RenderOptions): string[] {
+  if (report.checks.every(({ status }) => status === 'skipped')) return []
+  return wrap(paint('quiet', `${describeTally(report)} Add --verbose for details.`.trimStart()), width)
+}
+
 /** Counts stars separately, so that the numbers agree with the verdict line. */
-function renderTally({ checks }: Report, { paint, width }: RenderOptions): string[] {
-  if (checks.every(({ status }) => status === 'skipped')) return []
+function describeTally({ checks }: Report): string {
   const describe = (status: ReturnType<typeof describeStatus>) => {
     const matching = checks.filter((check) => describeStatus(check) === status)
     const required = matching.filter((check) => check.required).length
@@ -196,6 +213,5 @@ function renderTally({ checks }: Report, { paint, width }: RenderOptions): strin
     ].filter(Boolean)
     return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
   }
-  const tally = describe('passed') + describe('held so far') + describe("didn't run")
-  return wrap(paint('quiet', `${tally}Add --verbose for details.`), width)
+  return (describe('passed') + describe('held so far') + describe("didn't run")).trimEnd()
 }

@@ -39,7 +39,7 @@ export function addContextSteps(run: Run, violation: Violation): Violation {
   return { ...violation, steps: sortSteps([...added, ...steps]) }
 }
 
-/** Shrinking keeps the spread only if the failure needs it. */
+/** Shrinking keeps the spread only if the failure needs it. It delays only timers, and isn't a fault. */
 function listStartSpread({ plan }: Run, { steps }: Violation): Step[] {
   if (!plan.shrunkFrom || startsInLockstep(plan)) return []
   const cited = steps.toReversed().flatMap(({ node, link }) => [node, link?.to, link?.from])
@@ -48,9 +48,8 @@ function listStartSpread({ plan }: Run, { steps }: Violation): Step[] {
     .slice(0, maxListedStarts)
     .sort((a, b) => a.at - b.at)
   if (first === undefined) return []
-  const delays = later.map(({ node, at }) => `${node} started ${formatTime(at - first.at)}`)
-  const text = `${formatList(delays)} after ${first.node}.`
-  return [{ ...step.note(first.at, text), standsFor: { kind: 'fault', count: 1 } }]
+  const delays = later.map(({ node, at }) => `${node}'s are ${formatTime(at - first.at)}`)
+  return [step.note(first.at, `Timers are staggered: ${formatList(delays)} behind ${first.node}'s.`)]
 }
 
 type FaultStart = EventOf<'crash' | 'pause' | 'clock' | 'partition'>

@@ -1,42 +1,57 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isClient } from '../../simulator/protocol/message.ts'
-import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { areVectorsEqual } from '../../simulator/protocol/version-vector.ts'
+import type { StoredVersion, TraceEvent } from '../../simulator/trace/event.ts'
+import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import type { Run } from './run.ts'
 import type { StateComparison, StateRow } from './state-comparison.ts'
 
 /**
- * The observer sees only a replica's values, so a check takes their timestamps, writers and vectors from the original
- * writes. A buggy node may have stored others. This keeps a field only if a reply or a message had it beside the value.
- * The version that a node had decides the merge, so that one stays, labeled as the write's.
+ * A check takes each value's timestamp, writer, clock and vector from the original write, but a buggy node may have
+ * stored or sent others. So a stored value gets only the timestamp or vector that a read returned with it, and a value
+ * from a peer keeps a timestamp, writer or vector only if the message had it.
  */
 export function omitUnseenFields(
   run: Run,
   comparison: StateComparison,
   trigger: TraceEvent,
 ): StateComparison {
-  const sends = run.events('send').filter(({ src }) => src === comparison.node)
-  const isFromPeer = trigger.kind === 'deliver' && !isClient(trigger.src)
-  const evidence: Partial<Record<StateRow['role'], EventOf<'send'>[]>> = {
-    had: sends.filter(({ id }) => id < trigger.id).reverse(),
-    has: sends.filter(({ id }) => id > trigger.id),
-    ...(isFromPeer && { received: [run.messageOf(trigger).event] }),
+  const observations = run.events('learn', 'restamp').filter(({ node }) => node === comparison.node)
+  function findVersion({ role, value }: StateRow): StoredVersion | undefined {
+    if (value === undefined) return undefined
+    const entryId = formatStoreEntry(String(comparison.subject), value)
+    return observations
+      .filter((event) => event.value === entryId)
+      .findLast(({ id, cause }) => id < trigger.id || (role === 'has' && cause === trigger.id))?.version
   }
+  const isFromPeer = trigger.kind === 'deliver' && !isClient(trigger.src)
   const rows = comparison.rows.map((row) => {
-    const messages = evidence[row.role]
-    return messages ? keepSeenFields(row, messages) : row
+    if (row.role === 'had' || row.role === 'has') return toStoredRow(row, findVersion(row))
+    if (row.role === 'received' && isFromPeer) return keepSentFields(row, run.messageOf(trigger).event.body)
+    return row
   })
-  return { ...comparison, rows }
+  // The reasons compare versions as they were written, so they could contradict a version that the node changed.
+  const isRestamped = comparison.rows.some((row) => row.role === 'had' && differsFrom(row, findVersion(row)))
+  return { ...comparison, rows: isRestamped ? rows.map(({ reason: _, ...row }) => row) : rows }
 }
 
-function keepSeenFields(row: StateRow, messages: EventOf<'send'>[]): StateRow {
-  const fields = (['ts', 'node', 'vc'] as const).filter((field) => row[field] !== undefined)
-  if (fields.length === 0) return row
-  const nearest = messages.find(({ body }) => listAdjacentFields(body, row.value).length > 0)
-  const seen = listAdjacentFields(nearest?.body, row.value)
+function toStoredRow(written: StateRow, version: StoredVersion | undefined): StateRow {
+  const { ts, vc, node: _node, clock: _clock, ...row } = written
+  if (ts !== undefined && typeof version === 'number') return { ...row, ts: version }
+  if (vc !== undefined && typeof version === 'object') return { ...row, vc: version }
+  return row
+}
+
+function differsFrom({ ts, vc }: StateRow, version: StoredVersion | undefined): boolean {
+  if (typeof version === 'number') return ts !== undefined && ts !== version
+  return vc !== undefined && version !== undefined && !areVectorsEqual(vc, version)
+}
+
+function keepSentFields(row: StateRow, body: unknown): StateRow {
+  const sent = listAdjacentFields(body, row.value)
   const kept = { ...row }
-  for (const field of fields) {
-    if (seen.some((other) => isDeepStrictEqual(other, row[field]))) continue
-    if (row.role === 'had') return { ...row, reason: 'as-written' }
+  for (const field of ['ts', 'node', 'vc'] as const) {
+    if (row[field] === undefined || sent.some((other) => isDeepStrictEqual(other, row[field]))) continue
     delete kept[field]
     // The reason compares these fields.
     delete kept.reason

@@ -34,28 +34,28 @@ export const dataMistakes = {
     title: 'Similar values are treated as one',
     cause:
       'An ID, a hash or a comparison ignores part of a value, such as its case, its end or its fraction.',
-    fix: "Compare and hash the whole value. Don't trim, truncate, round or normalize it.",
+    fix: 'Compare and hash the whole value.',
     exampleTask: '4.1',
   },
   punctuated: {
     slug: 'unescaped-separator',
     title: 'A separator or escape breaks an encoding',
     cause: 'Keys or values are joined into a string and split again, but they can contain any character.',
-    fix: 'Send arrays and objects, or use JSON.stringify, instead of joining and splitting strings.',
+    fix: 'Send arrays and objects, or use JSON.stringify, so that a string can contain any character.',
     exampleTask: '4.1',
   },
   structured: {
     slug: 'inspects-stored-values',
     title: 'Arrays and objects are changed',
     cause: 'The program merges, flattens or looks inside a value that it should only store.',
-    fix: "Store and replace the value as a whole. Don't merge or flatten it, or compare it with ===.",
+    fix: 'Store and replace the value as a whole, and compare it by its contents.',
     exampleTask: '4.3',
   },
   numeric: {
     slug: 'narrowed-numbers',
     title: 'Only small positive integers work',
     cause: 'A value can be negative, fractional or larger than 32 bits.',
-    fix: "Keep the number as it is. Don't use it as an array index, or apply parseInt, rounding or bitwise operators.",
+    fix: 'Follow this number through your code, and find where it changes or loses precision.',
     exampleTask: '4.1',
   },
   reserved: {

@@ -176,7 +176,7 @@ export class SimNode {
         const hasRestarted = this.#incarnation !== incarnation
         if (hasRestarted) return
         if (typeof dest !== 'string' || dest.length > maxIdLength)
-          throw new Error(describeInvalidDestination(dest))
+          throw new Error(describeInvalidDestination(dest, context.plan))
         setMessageIds(body, msgId, inReplyTo)
         context.onSend(this, dest, body, size)
       },
@@ -220,9 +220,11 @@ function setMessageIds(body: Body, msgId: number | undefined, inReplyTo: number 
     throw new Error('"msg_id" and "in_reply_to" must be integers')
 }
 
-function describeInvalidDestination(dest: unknown): string {
+function describeInvalidDestination(dest: unknown, { nodes }: Plan): string {
   const actual = typeof dest === 'string' ? `a string of ${dest.length} characters` : typeof dest
-  return `the destination must be a node ID such as "n2", but got ${dest === null ? 'null' : actual}`
+  // Picking from an empty array of peers gives undefined.
+  const note = dest === undefined && nodes.length === 1 ? ' (this node has no peers)' : ''
+  return `the destination must be a node ID such as "n2", but got ${dest === null ? 'null' : actual}${note}`
 }
 
 const isObject = (value: unknown) => typeof value === 'object' && value !== null

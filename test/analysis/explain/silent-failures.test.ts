@@ -145,24 +145,45 @@ it.each([
   expect(renderExplanation(explanation, plainStyle(80)).join('\n')).toMatch(/ms +n2 applied merge/)
 })
 
-it('shows the version that the overwritten value was written with', async () => {
-  const merge = (at: number, value: string, node: string) =>
-    send(at, 'n1', { type: 'kv_merge', entries: { t: { value, ts: 1007, node } } })
-  const { blamed } = await explain('4.3-tie-with-own-id', {
+it.each(['4.3-tie-with-own-id', '4.3-restamp-node'])(
+  'shows a stored ts, but no node ID: %s',
+  async (name) => {
+    const merge = (at: number, value: string, node: string) =>
+      send(at, 'n1', { type: 'kv_merge', entries: { t: { value, ts: 1007, node } } })
+    const { blamed } = await explain(name, {
+      scenario: 'script',
+      nodes: ['n1'],
+      operations: [
+        merge(500, 'other', 'n3'),
+        merge(520, 'zzz', 'n2'),
+        send(530, 'n1', { type: 'kv_read', key: 't' }),
+      ],
+    })
+    expect(blamed?.comparison?.rows).toEqual([
+      { role: 'had', value: 'other', ts: 1007 },
+      { role: 'received', value: 'zzz', ts: 1007, node: 'n2', reason: 'loses-tie' },
+      { role: 'expected', value: 'other', ts: 1007, node: 'n3' },
+      { role: 'has', value: 'zzz', ts: 1007 },
+    ])
+  },
+)
+
+it('shows the ts that a node stored, if the value was written with another', async () => {
+  const merge = (at: number, value: string, ts: number) =>
+    send(at, 'n1', { type: 'kv_merge', entries: { t: { value, ts, node: 'n2' } } })
+  const { blamed } = await explain('4.3-restamp-node', {
+    source: readProgram('4.3-restamp-node').replace('...e, node: node.id', '...e, ts: e.ts - 5'),
     scenario: 'script',
+    reason: 'wrong-entry',
     nodes: ['n1'],
     operations: [
-      merge(500, 'other', 'n3'),
-      merge(520, 'zzz', 'n2'),
+      merge(500, 'new', 1007),
+      merge(520, 'old', 1006),
       send(530, 'n1', { type: 'kv_read', key: 't' }),
     ],
   })
-  expect(blamed?.comparison?.rows[0]).toMatchObject({
-    role: 'had',
-    ts: 1007,
-    node: 'n3',
-    reason: 'as-written',
-  })
+  expect(blamed?.comparison?.rows.map(({ ts }) => ts)).toEqual([1002, 1006, 1007, 1001])
+  expect(blamed?.comparison?.rows[1]).not.toHaveProperty('reason')
 })
 
 it('reports the balance that the rejecting call left', async () => {

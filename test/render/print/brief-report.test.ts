@@ -42,6 +42,12 @@ it('explains the first failure and only names the others', () => {
   `)
 })
 
+it("ends a replay with one line for the checks that didn't fail", () => {
+  const lines = renderFullReport(explainedReport, { ...plainStyle(80), base: '/' })
+  expect(lines.at(-1)).toBe("1 check passed. 1 check didn't run.")
+  expect(lines.filter((line) => /passed|didn't run/.test(line))).toHaveLength(1)
+})
+
 it('states a failure that has no explanation', () => {
   expect(render(violatedReport).join('\n')).toContain('A client broadcast 42')
 })

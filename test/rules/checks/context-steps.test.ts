@@ -28,6 +28,11 @@ it('adds a fault that survived shrinking', () => {
   ])
 })
 
+it("notes staggered timers, but doesn't count them as a fault", () => {
+  const steps = listAddedSteps({ shrunkFrom, faults: [partition], startSpreadMs: 1000 })
+  expect(steps.map(({ kind, standsFor }) => [kind, standsFor])).toEqual([['note', undefined]])
+})
+
 it("doesn't repeat a fault whose effect a step shows", () => {
   expect(listAddedSteps({ shrunkFrom, faults: [partition] })).toEqual([])
   expect(listAddedSteps({ shrunkFrom, loss: 1 })).toEqual([])

@@ -110,6 +110,11 @@ export const mistakes: Mistake[] = [
       if (hasRestampedReads(run)) return
       // Gossip replaced two entries in both directions, which no consistent order does, even a wrong one.
       const byGossip = findReplacements(run).filter(({ event }) => run.triggerOf(event).kind === 'node')
+      // If every older entry that won had a higher node ID, the node may be comparing IDs.
+      const ignoresNodeIds = byGossip.some(
+        ({ before, after }) => after.entry.ts < before.entry.ts && after.entry.node <= before.entry.node,
+      )
+      if (!ignoresNodeIds) return
       for (const { before, after, event } of byGossip) {
         const hasReverse = byGossip.some((other) => other.before === after && other.after === before)
         const sender = run.triggerOf(event).from

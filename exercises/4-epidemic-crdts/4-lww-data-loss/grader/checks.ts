@@ -36,6 +36,7 @@ import { canonicalJson, type Json, type TracePoint, type Value } from '#trace'
 import { storesOnlyReceivedValues } from '../../../shared/stores.ts'
 import { findPossibleWinners, overwrites, winsByClock } from './lww-order.ts'
 import {
+  describeTimedWrite,
   describeVersionedWrite,
   explainDeviation,
   findStoredWrites,
@@ -429,7 +430,7 @@ function failRead(run: Run, read: Read, reason: string, message: string, write?:
 function describeWrites(run: Run, key: string, until: TracePoint, failing?: Write): Step[] {
   return getWritesUntil(run, key, until)
     .filter((write, index, writes) => write === failing || index >= writes.length - 4)
-    .map(describeVersionedWrite)
+    .map(isLwwMode(run) ? describeTimedWrite : describeVersionedWrite)
 }
 
 function describeRead({ operation, reply, key, node, versions }: Read): Step {

@@ -153,3 +153,9 @@ export function describeVersionedWrite(write: Write): Step {
     Object.keys(write.context).length === 0 ? '' : ` with context ${formatVector(write.context)}`
   return describeWrite(write, context + result)
 }
+
+/** Adds the writer's clock, which decides a conflict in lww mode. */
+export function describeTimedWrite(write: Write): Step {
+  const step = describeVersionedWrite(write)
+  return { ...step, text: `${step.text} ${write.node}'s clock read ${format.clockReading(write.clock)}.` }
+}

@@ -85,11 +85,18 @@ describe('stale overwrites', () => {
     expect(diagnoseIsolated(rejectsOne, newestFirst)).toEqual([])
   })
 
+  it("doesn't detect last-arrival-wins if a higher node ID also wins", () => {
+    const comparesIds: LwwStoreOverrides = {
+      shouldReplaceFromPeer: (stored, incoming) => incoming.ts > stored.ts || incoming.node > stored.node,
+    }
+    expect(diagnose(comparesIds, [write(550, 'n2', 1002), write(555, 'n1', 1003)])).toEqual([])
+  })
+
   it('detects last-arrival-wins when gossip repeatedly overwrites a newer entry', () => {
     const run = runLwwStore({ shouldReplaceFromPeer: () => true }, [
       write(50, 'n1', 1001),
-      write(550, 'n2', 1002),
-      write(555, 'n1', 1003),
+      write(550, 'n1', 1002),
+      write(555, 'n2', 1003),
     ])
     expect(detectMistakes(grader, run)).toEqual(['last-arrival-wins'])
     expect(diagnose({}, [write(50, 'n1', 1001), write(500, 'n2', 1002)])).toEqual([])
