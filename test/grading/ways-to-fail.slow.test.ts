@@ -58,7 +58,7 @@ describe('a crash', () => {
       29,
       'caught NodeError: no reply to "sync" from n2 within 1000 ms',
     ],
-    ["the observer's read", '4.3-stores-null.ts', 24, 'store = {t: null}'],
+    ["the observer's read", '4.3-stores-null.ts', 24, 'store = Map {t => null}'],
   ])('in %s shows the call that threw', async (_, name, line, note) => {
     const { report } = await grade(await getOptions(name))
     expect(listCalls(report)[0]?.keyLine.line).toBe(line)

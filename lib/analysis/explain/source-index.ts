@@ -43,9 +43,11 @@ export class SourceIndex {
   readonly #byStatement: Map<IndexedLine | undefined, IndexedLine[]>
   readonly #byFile = new Map<string, IndexedLine[]>()
   readonly #stubs: string[]
+  readonly #taggedSources: { [file: string]: string[] }
 
-  constructor({ sources, outlines, calls, stubs = [] }: RecordedCode) {
-    this.#stubs = stubs.map(stripFormatting)
+  constructor({ sources, outlines, calls, tagged }: RecordedCode) {
+    this.#stubs = tagged?.stubs.map(stripFormatting) ?? []
+    this.#taggedSources = tagged?.sources ?? {}
     this.#outlines = outlines
     for (const [file, source] of Object.entries(sources)) {
       const { tokens = {}, functions = [], statements = [] } = outlines[file] ?? {}
@@ -125,23 +127,20 @@ export class SourceIndex {
     return all.filter((code) => outermost.has(code))
   }
 
-  /** Whether a function or a constant is still as the task's stub supplied it, however it's formatted. */
+  /** Whether a function and the constants that it names are still as the stub supplied them, however they're formatted. */
   isSupplied(code: IndexedLine[]): boolean {
-    const stripped = stripFormatting(code.map(({ text }) => text).join('\n'))
-    // The stub's `limit = 100` starts with `limit = 10`.
-    return this.#stubs.some((stub) =>
-      stub
-        .split(stripped)
-        .slice(1)
-        .some((rest) => !/^[\d_.]/.test(rest)),
-    )
+    const constants = this.listConstants(code).map((line) => [line])
+    return [code, ...constants].every((lines) => {
+      const text = stripFormatting(
+        lines.map(({ file, line }) => this.#taggedSources[file]?.[line - 1]).join('\n'),
+      )
+      return text !== '' && this.#stubs.some((stub) => stub.includes(text))
+    })
   }
 
   /** Whether the learner wrote or changed any function of a call, or a constant that they name. */
   hasLearnerCode(call: RecordedCall): boolean {
-    const functions = this.listFunctions(call)
-    const constants = this.listConstants(functions.flat()).map((line) => [line])
-    return [...functions, ...constants].some((code) => !this.isSupplied(code))
+    return this.listFunctions(call).some((code) => !this.isSupplied(code))
   }
 
   /** The declarations of the numeric constants that some code names. */

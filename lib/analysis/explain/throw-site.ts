@@ -25,7 +25,15 @@ export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
     const line = call && [...source.expand(call.lines)].find(isErrorLine)
     if (call && line) return { call, line }
   }
-  return undefined
+  return findFinalThrow(last, calls)
+}
+
+/** A thrown string has no stack, so the run knows only its handler. The recording shows the `throw` that ended the call. */
+function findFinalThrow(call: RecordedCall, { source }: CallIndex): ThrowSite | undefined {
+  if (call.final === undefined || call.caught.length > 0) return undefined
+  const { statement } = call.final
+  const line = source.get(statement)
+  return line?.text.startsWith('throw ', statement.column) ? { call, line } : undefined
 }
 
 /** If `call` handles an RPC's reply or its timeout, the call that sent that RPC. */

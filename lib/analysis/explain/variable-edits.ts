@@ -62,12 +62,12 @@ function applyChanges(before: Snapshot, { changes }: RecordedCall): Snapshot {
 }
 
 /** `opaque` is a primitive, or a value that the recorder didn't read completely. */
-function classify({ text, depth, parts }: Snapshot): 'Set' | 'Array' | 'record' | 'opaque' {
+function classify({ text, depth, parts }: Snapshot): 'Set' | 'Array' | 'Map' | 'record' | 'opaque' {
   const [, type, size] = /^(Set|Array|Map)\((\d+)\)$/.exec(text) ?? []
   const isInspectedObject = text === 'Object' && depth < maxVariableDepth
   if (type === undefined) return parts.size > 0 || isInspectedObject ? 'record' : 'opaque'
   if (Number(size) !== parts.size) return 'opaque'
-  return type === 'Set' || type === 'Array' ? type : 'record'
+  return type === 'Set' || type === 'Array' ? type : 'Map'
 }
 
 function compare(path: string[], before: Snapshot | undefined, after: Snapshot | undefined): VariableEdit[] {
@@ -82,7 +82,7 @@ function compare(path: string[], before: Snapshot | undefined, after: Snapshot |
   const compareParts = () =>
     changed.flatMap((key) => compare([...path, key], before.parts.get(key), after.parts.get(key)))
   const hasSameKeys = newKeys.length === 0 && before.parts.size === after.parts.size
-  if (kind === 'record' || (kind === 'Set' && hasSameKeys)) return compareParts()
+  if (kind === 'record' || kind === 'Map' || (kind === 'Set' && hasSameKeys)) return compareParts()
   const formatChanged = ({ parts }: Snapshot) =>
     changed.flatMap((key) => parts.get(key) ?? []).map(formatSnapshot)
   const old = formatChanged(before)
@@ -117,12 +117,21 @@ function subtract(members: string[], others: string[]): string[] {
 }
 
 export function formatSnapshot(value: Snapshot): string {
-  const kind = classify(value)
-  if (kind === 'opaque') return formatRecorded(value.text)
-  const parts = [...value.parts].map(
-    ([key, part]) => (kind === 'record' ? `${formatRecorded(key)}: ` : '') + formatSnapshot(part),
-  )
-  return kind === 'record' ? `{${parts.join(', ')}}` : `[${parts.join(', ')}]`
+  const formatMembers = () => [...value.parts.values()].map(formatSnapshot).join(', ')
+  const formatEntries = (separator: string) =>
+    [...value.parts].map(([key, part]) => formatRecorded(key) + separator + formatSnapshot(part)).join(', ')
+  switch (classify(value)) {
+    case 'opaque':
+      return formatRecorded(value.text)
+    case 'Array':
+      return `[${formatMembers()}]`
+    case 'Set':
+      return `Set {${formatMembers()}}`
+    case 'Map':
+      return `Map {${formatEntries(' => ')}}`
+    case 'record':
+      return `{${formatEntries(': ')}}`
+  }
 }
 
 /** An edit has a line only if that line made every change that the edit stands for. */

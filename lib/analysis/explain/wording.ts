@@ -15,6 +15,7 @@ import { type Body, isHeader, type Value } from '../../simulator/protocol/messag
 import { observerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import type { CallIndex, CodeTimer } from './calls.ts'
+import { findCrashLocals } from './crash-locals.ts'
 import { listEmptyLoops } from './empty-loops.ts'
 import { selectLocals } from './locals.ts'
 import { findDiscardedReply, type Subject } from './subject.ts'
@@ -115,7 +116,8 @@ export function annotateCall(call: RecordedCall, calls: CallIndex, subject?: Sub
   const isPeer = (value: string) => peers.some((peer) => value === formatJson(peer))
   // Effects add up over a loop's passes, so a value from one pass would seem to contradict them.
   const passTests = subject && effects.length === 0 ? [subject.isMentionedIn, isPeer] : []
-  const values = listValues(call, selectLocals(call.locals ?? [], passTests), calls)
+  const locals = findCrashLocals(call, calls) ?? selectLocals(call.locals ?? [], passTests)
+  const values = listValues(call, locals, calls)
   return [
     ...effects.flatMap(({ line, text }): LineNote[] => (line ? [{ line, text, kind: 'effect' }] : [])),
     ...listEmptyLoops(call, calls).map(({ line, collection }): LineNote => {
@@ -167,13 +169,19 @@ function listEffects(call: RecordedCall, calls: CallIndex, subject: Subject | un
 }
 
 function listValues(call: RecordedCall, locals: LocalValue[], calls: CallIndex): LineNote[] {
-  const { variables } = calls.stateOf(call)
+  const { edits, variables } = calls.stateOf(call)
   const isLong = ({ value = '' }: LocalValue) => value.length > maxLabelLength
   const operands = locals
     .filter(({ isOperand, value }) => isOperand && value !== undefined)
     // A long object would crowd out the comparison beside it.
     .sort((a, b) => Number(isLong(a)) - Number(isLong(b)))
-  const bindings = locals.filter(({ name, isOperand }) => !isOperand && !variables.parts.has(name))
+  // A node's variables have notes of their own, but a local may shadow one.
+  const mayShadow = ({ name, line }: LocalValue) =>
+    calls.recording.outlines[line.file]?.reusedNames.includes(name) &&
+    !edits.some(({ path }) => path[0] === name)
+  const bindings = locals.filter(
+    (local) => !local.isOperand && (!variables.parts.has(local.name) || mayShadow(local)),
+  )
   const describe = ({ name, value, line, isOperand }: LocalValue): LineNote[] =>
     value === undefined
       ? []

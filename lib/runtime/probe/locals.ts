@@ -11,13 +11,26 @@ const maxPasses = 12
 /** A longer object wouldn't fit on a row. This also ends a cycle. */
 const maxObjectLength = 100
 
-type SiteSummary = { first: unknown; count: number; varies: boolean }
+type SiteSummary = { first: unknown; last: unknown; count: number; varies: boolean }
 
 /** Collects the values of one call's bindings and operands, in order. */
-export function createLocalLog({ onLocal, isProxy }: ProbeHost, writes: WriteLog) {
+export function createLocalLog({ onLocal, onLastVisit, isProxy }: ProbeHost, writes: WriteLog) {
   let sites: { [site: number]: SiteSummary } = create(null)
   let log: { [index: number]: { site: number; value: unknown; isFirst: boolean } } = create(null)
   let length = 0
+  let lastVisits: { [site: number]: number } = create(null)
+  let visitCount = 0
+
+  function visit(site: number): void {
+    lastVisits[site] = visitCount++
+  }
+
+  function reportLastVisits(): void {
+    for (const site in lastVisits) {
+      const summary = sites[site]
+      onLastVisit(+site, lastVisits[site] as number, summary && format(summary.last, maxObjectLength))
+    }
+  }
 
   /** Returns undefined for a function, and for an object that can't be shown whole in `room` characters. */
   function format(value: unknown, room: number): string | undefined {
@@ -52,9 +65,12 @@ export function createLocalLog({ onLocal, isProxy }: ProbeHost, writes: WriteLog
   }
 
   return {
+    visit,
     add<T>(site: number, value: T): T {
-      const summary = sites[site] ?? { first: value, count: 0, varies: false }
+      const summary = sites[site] ?? { first: value, last: value, count: 0, varies: false }
       sites[site] = summary
+      summary.last = value
+      visit(site)
       summary.varies ||= !is(summary.first, value)
       if (++summary.count <= maxPasses) log[length++] = { site, value, isFirst: summary.count === 1 }
       return value
@@ -63,8 +79,10 @@ export function createLocalLog({ onLocal, isProxy }: ProbeHost, writes: WriteLog
       sites = create(null)
       log = create(null)
       length = 0
+      lastVisits = create(null)
     },
     report(): void {
+      reportLastVisits()
       for (let index = 0; index < length; index++) {
         const { site, value, isFirst } = log[index] as (typeof log)[number]
         // The program can call its probe with anything.

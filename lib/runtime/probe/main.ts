@@ -49,6 +49,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
       lastSite = site
       timerSite = -1
       lines.count(site)
+      locals.visit(site)
     },
     passed: passedValues.add,
     scheduling(site, value) {

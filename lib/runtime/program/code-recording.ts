@@ -31,6 +31,8 @@ export type RecordedCall = {
   timers?: TimerAction[]
   /** In order, once per pass of a short loop. Recorded only with `auditsWrites`, and not in the later part of a very long run. */
   locals?: LocalValue[]
+  /** Only in the last call of a run that threw: the last statement to start, and the locals of each loop's last pass. */
+  final?: { statement: CodeLine & { column: number }; locals: LocalValue[] }
   /** Leaves out large replies, and those in the later part of a very long run. */
   discardedReplies?: DiscardedReply[]
 }
@@ -85,8 +87,8 @@ export type RecordedCode = {
   /** The text of each of the program's files. A file that doesn't parse has no outline. */
   sources: { [file: string]: string }
   outlines: { [file: string]: SourceOutline | undefined }
-  /** Every version of the task's stub, to tell our code from the learner's. */
-  stubs?: string[]
+  /** Every version of the task's stub and each file's lines, after `tagSyntax`, to tell our code from the learner's. */
+  tagged?: { stubs: string[]; sources: { [file: string]: string[] } }
   /** In execution order. */
   calls: RecordedCall[]
   /** The index of the call that caused the run's unhandled rejection, if it has one. */

@@ -41,6 +41,8 @@ export type ProbeHost = {
   onLine(site: number, count: number): void
   onCaught(site: number, error: string): void
   onLocal(site: number, value: string | undefined): void
+  /** The last time that the call reached a statement or a local. A later one has a higher `order`. */
+  onLastVisit(site: number, order: number, value: string | undefined): void
   /** `path` is a JSON array. `value` is undefined if the entry was removed. `site` wrote it, or is -1. */
   onChange(path: string, value: string | undefined, site: number): void
 }
@@ -72,4 +74,7 @@ export type ProbedCall = Pick<RecordedCall, 'node' | 'at' | 'activity' | 'eventI
   timers?: [action: TimerAction, site: number][]
   discardedReplies?: [reply: DiscardedReply, site: number][]
   locals?: [site: number, value: string | null][]
+  lastVisits?: SiteVisit[]
 }
+
+export type SiteVisit = { site: number; order: number; value: string | null }

@@ -39,11 +39,16 @@ export type BuildError = {
 /** Every log has a frame to locate, and decoding a source map is slow. */
 const decodedMaps = new WeakMap<Bundle, SourceMap>()
 
+export function decodeSourceMap(bundle: Bundle): SourceMap {
+  const map = decodedMaps.get(bundle) ?? new SourceMap(bundle.sourceMap)
+  decodedMaps.set(bundle, map)
+  return map
+}
+
 /** The stack frames in the learner's files, innermost first. */
 export function parseStackLocations(stack: string, bundle: Bundle): SourceLocation[] {
   if (isGoProgram(bundle.code)) return parseGoStack(stack, bundle)
-  const map = decodedMaps.get(bundle) ?? new SourceMap(bundle.sourceMap)
-  decodedMaps.set(bundle, map)
+  const map = decodeSourceMap(bundle)
   const frame = new RegExp(`(?:at (?:async )?([^()]*?) \\()?${programScriptName}:(\\d+):(\\d+)`)
   const locations: SourceLocation[] = []
   for (const line of stack.split('\n')) {

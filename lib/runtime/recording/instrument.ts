@@ -20,7 +20,8 @@ import { createSiteTable, type ProgramSites, type SiteTable } from './site-table
 /** A longer operand would leave no room for its value. */
 const maxOperandLength = 32
 
-export type InstrumentedProgram = ProgramSites & { code: string }
+/** `functions` are ranges of the original bundle. An inner function comes before the one around it. */
+export type InstrumentedProgram = ProgramSites & { code: string; functions: { start: number; end: number }[] }
 
 /** The bundle's code, and the text to insert into it so far. */
 type Draft = {
@@ -39,18 +40,28 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
   const table = createSiteTable(bundle, auditsWrites)
   // Without the header, the bundler wraps the modules in a function.
   const draft: Draft = { code, moduleDepth: header ? 0 : 1, insertions: [], writeCount: 0 }
+  const functions: InstrumentedProgram['functions'] = []
 
   fullAncestor(parseBundle(code), (node, _state, ancestors) => {
     if (ancestors.some(isModuleGlue)) return
+    if ('params' in node) functions.push({ start: node.start, end: node.end })
     const editor = createNodeEditor(node, ancestors, table, draft)
     reportOperand(editor)
     if (auditsWrites) reportWrite(editor)
     instrumentByType(editor)
   })
 
-  const { sites, counters, localNames, sources } = table
+  const { sites, counters, localNames, offsets, sources } = table
   draft.insertions.sort((a, b) => a.rank - b.rank)
-  return { code: header + applyEdits(code, draft.insertions), sites, counters, localNames, sources }
+  return {
+    code: header + applyEdits(code, draft.insertions),
+    sites,
+    counters,
+    localNames,
+    offsets,
+    functions,
+    sources,
+  }
 }
 
 type NodeEditor = ReturnType<typeof createNodeEditor>

@@ -10,6 +10,7 @@ import type { ProgramRunner } from '../sandbox/sandbox.ts'
 import { instrument } from './instrument.ts'
 import { outlineSource } from './outline-source.ts'
 import { resolveCalls } from './resolve-calls.ts'
+import { tagSyntax } from './tag-syntax.ts'
 
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each call. A run that threw or
@@ -40,7 +41,9 @@ export async function recordCode(
     return { kind: 'unavailable', reason: rerun.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
   if (!isSameRun(trace, rerun, until)) return { kind: 'unavailable', reason: 'program-changed' }
 
-  const calls = resolveCalls(rerun.probedCalls, instrumented).filter(({ at }) => at < (until ?? Infinity))
+  const calls = resolveCalls(rerun.probedCalls, instrumented, bundle).filter(
+    ({ at }) => at < (until ?? Infinity),
+  )
   const outlines = Object.fromEntries(
     Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
   )
@@ -49,7 +52,12 @@ export async function recordCode(
     file: bundle.file,
     sources,
     outlines,
-    stubs,
+    tagged: {
+      stubs: stubs.map(tagSyntax),
+      sources: Object.fromEntries(
+        Object.entries(sources).map(([file, text]) => [file, tagSyntax(text).split('\n')]),
+      ),
+    },
     calls,
     rejectingCall: rerun.rejection?.call,
     until,

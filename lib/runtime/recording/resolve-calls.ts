@@ -1,17 +1,26 @@
 import { groupBy } from '../../common/collections.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CodeLine, ExecutedLine, RecordedCall, VariableChange } from '../program/code-recording.ts'
-import type { ProbedCall } from '../program/probe-api.ts'
+import { type ProbedCall, probeName, type SiteVisit } from '../program/probe-api.ts'
+import { restoreNames } from '../program/restore-names.ts'
+import type { Bundle } from '../program/source-location.ts'
 import type { InstrumentedProgram } from './instrument.ts'
 
 /** A node's variables: the formatted value at each path. A path is an array of names, as JSON. */
 type Variables = Map<string, string>
 
+/** V8 quotes the instrumented code in some errors. */
+const probeCalls = new RegExp(String.raw`${probeName}\.\w+`, 'g')
+
 /**
  * Expands the probe's compact reports. The probe names a place in the code by a number, its site, and reports only a
  * variable's new value. A recorded call has source lines instead, and the old value too.
  */
-export function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram): RecordedCall[] {
+export function resolveCalls(
+  calls: ProbedCall[],
+  program: InstrumentedProgram,
+  bundle: Bundle,
+): RecordedCall[] {
   const { sites, localNames } = program
   const resolveLines = createLineResolver(program)
   const locate = <Item>(item: Item, site: number) => (sites[site] ? { ...item, line: sites[site] } : item)
@@ -19,8 +28,26 @@ export function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram):
     const local = localNames.get(site)
     return local && sites[site] ? { ...local, value: value ?? undefined, line: sites[site] } : []
   }
+  const resolveFinal = (visits: SiteVisit[]) => {
+    const ordered = visits.toSorted((a, b) => a.order - b.order)
+    const last = ordered.findLast(({ site }) => !localNames.has(site))
+    const counter = program.counters.find(({ site }) => site === last?.site)
+    if (counter === undefined) return undefined
+    const statement = { ...(sites[counter.site] as CodeLine), column: counter.column }
+    const locals = dropEarlierPasses(ordered, program).flatMap(({ site, value }) =>
+      resolveLocal([site, value]),
+    )
+    return { final: { statement, locals } }
+  }
+  // A long run may catch the same error thousands of times.
+  const errors = new Map<string, string>()
+  const resolveError = (error: string) => {
+    const restored = errors.get(error) ?? restoreNames(error.replace(probeCalls, ''), bundle)
+    errors.set(error, restored)
+    return restored
+  }
   const variablesByNode = new Map<string, Variables>()
-  return calls.map(({ timers, locals, discardedReplies, ...call }) => {
+  return calls.map(({ timers, locals, lastVisits, discardedReplies, ...call }) => {
     const variables: Variables = variablesByNode.get(call.node) ?? new Map()
     variablesByNode.set(call.node, variables)
     const lostInRestart = call.activity === startupLabel ? removeAll(variables) : []
@@ -31,15 +58,36 @@ export function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram):
       ...call,
       ...(timers && { timers: timers.map(([action, site]) => locate(action, site)) }),
       ...(locals && { locals: locals.flatMap(resolveLocal) }),
+      ...(lastVisits && resolveFinal(lastVisits)),
       ...(discardedReplies && {
         discardedReplies: discardedReplies.map(([reply, site]) => locate(reply, site)),
       }),
       lines: resolveLines(call.lines),
       sends: call.sends.map(([eventId, site]) => locate({ eventId }, site)),
       changes: [...lostInRestart, ...changes],
-      caught: call.caught.flatMap(([site, error]) => (sites[site] ? { error, line: sites[site] } : [])),
+      caught: call.caught.flatMap(([site, error]) =>
+        sites[site] ? { error: resolveError(error), line: sites[site] } : [],
+      ),
     }
   })
+}
+
+/** The locals among `visits`. When a statement starts, any value from there to the end of its function is from an earlier pass. */
+function dropEarlierPasses(
+  visits: SiteVisit[],
+  { localNames, offsets, functions }: InstrumentedProgram,
+): SiteVisit[] {
+  const getOffset = ({ site }: SiteVisit) => offsets.get(site) ?? Infinity
+  let locals: SiteVisit[] = []
+  for (const visit of visits) {
+    if (localNames.has(visit.site)) locals.push(visit)
+    else {
+      const from = getOffset(visit)
+      const to = functions.find(({ start, end }) => start < from && from < end)?.end ?? Infinity
+      locals = locals.filter((local) => getOffset(local) < from || getOffset(local) >= to)
+    }
+  }
+  return locals
 }
 
 /** Returns a function that turns a call's alternating sites and counts into its lines. */

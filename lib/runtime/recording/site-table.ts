@@ -15,6 +15,8 @@ export type ProgramSites = {
   counters: { site: number; column: number; kind: CounterKind }[]
   /** For each site that is a binding or an operand of a condition, its name. */
   localNames: Map<number, { name: string; isOperand: boolean }>
+  /** Where each counter and local starts in the bundle. */
+  offsets: Map<number, number>
   sources: { [file: string]: string }
 }
 
@@ -59,10 +61,12 @@ export function createSiteTable({ file: entryFile, sourceMap }: Bundle, auditsWr
     return name !== undefined && id.name.includes(name) ? name : id.name
   }
 
+  const offsets: ProgramSites['offsets'] = new Map()
   const counters: ProgramSites['counters'] = []
   /** Adds a counter, and returns the code that increments it. */
   const countRun = (lineSite: number, part: AnyNode, kind: CounterKind = 'statement') => {
     const site = sites.push(sites[lineSite] as CodeLine) - 1
+    offsets.set(site, part.start)
     const origin = findOrigin(part)
     if (origin) counters.push({ site, column: origin.originalColumn, kind })
     return `${probe}.ran(${site})`
@@ -72,6 +76,7 @@ export function createSiteTable({ file: entryFile, sourceMap }: Bundle, auditsWr
   const addLocal = (part: AnyNode, name: string, isOperand: boolean) => {
     const line = sites[findSite(part) ?? -1]
     if (!auditsWrites || line === undefined) return undefined
+    offsets.set(sites.length, part.start)
     localNames.set(sites.length, { name, isOperand })
     return sites.push(line) - 1
   }
@@ -81,5 +86,16 @@ export function createSiteTable({ file: entryFile, sourceMap }: Bundle, auditsWr
     return site === undefined ? '' : `;${probe}.bound(${site},${id.name});`
   }
 
-  return { sites, counters, localNames, sources, findSite, findName, countRun, addLocal, reportBinding }
+  return {
+    sites,
+    counters,
+    localNames,
+    offsets,
+    sources,
+    findSite,
+    findName,
+    countRun,
+    addLocal,
+    reportBinding,
+  }
 }

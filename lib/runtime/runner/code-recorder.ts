@@ -7,7 +7,14 @@ import type { Body } from '../../simulator/protocol/message.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import { observerLabel } from '../../simulator/trace/event.ts'
 import type { TimerAction } from '../program/code-recording.ts'
-import type { Probe, ProbeControl, ProbedCall, ProbeHost, ProbeModule } from '../program/probe-api.ts'
+import type {
+  Probe,
+  ProbeControl,
+  ProbedCall,
+  ProbeHost,
+  ProbeModule,
+  SiteVisit,
+} from '../program/probe-api.ts'
 import { realmScriptName } from '../program/script-names.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
@@ -32,6 +39,8 @@ export class CodeRecorder implements Recorder {
   #batch: ProbedCall[] = []
   /** The latest call. It's kept after its code returns, because the observer may be the first to record its timer event. */
   #call: ProbedCall | undefined
+  /** Those of the latest call. They're sent only if the run ends with an error. */
+  #lastVisits: SiteVisit[] = []
   #isRunning = false
   #triggerId: number | undefined
   #size = 0
@@ -72,6 +81,7 @@ export class CodeRecorder implements Recorder {
     if (this.#triggerId !== undefined) this.#call.eventId = this.#triggerId
     this.#triggerId = undefined
     this.#batch.push(this.#call)
+    this.#lastVisits = []
     this.#callCount++
     this.#size++
     this.#isRunning = true
@@ -143,6 +153,7 @@ export class CodeRecorder implements Recorder {
       this.#addCall(end.node, observerLabel, end.at)
       this.endCall()
     }
+    if (end.kind === 'threw' && this.#call) this.#call.lastVisits = this.#lastVisits
     this.#flush()
     this.#next.end(end)
   }
@@ -188,6 +199,10 @@ export class CodeRecorder implements Recorder {
       if (++this.#localCount > (this.#call.locals ? 2 * maxLocals : maxLocals)) return
       this.#call.locals ??= []
       this.#call.locals.push([site, typeof value === 'string' ? value : null])
+    },
+    onLastVisit: (site, order, value) => {
+      if (typeof site === 'number' && typeof order === 'number' && this.#lastVisits.length < maxLocals)
+        this.#lastVisits.push({ site, order, value: typeof value === 'string' ? value : null })
     },
     onChange: (path, value, site) => {
       const text = typeof value === 'string' ? value : null

@@ -9,6 +9,7 @@ import {
 } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { locateLogs } from '../program/locate-logs.ts'
+import { restoreNames } from '../program/restore-names.ts'
 import { type Bundle, resolveStack } from '../program/source-location.ts'
 import { explainUnsupportedEnd } from '../program/unsupported.ts'
 import type { RunnerCall, WatchMode } from './ipc.ts'
@@ -154,6 +155,8 @@ function createOutOfMemoryEnd({ node, during, at }: RunnerCall, site: ExitSite):
 }
 
 function applySourceMap(end: RunEnd, bundle: Bundle): RunEnd {
+  if (end.kind === 'threw')
+    return { ...end, ...resolveStack(end.stack, bundle), error: restoreNames(end.error, bundle) }
   return 'stack' in end ? { ...end, ...resolveStack(end.stack, bundle) } : end
 }
 

@@ -104,7 +104,7 @@ describe('an ack that clears the whole outbox', async () => {
       ['"label":"sync [', '"label":"sync [9'],
       ['"outcome":"delivered"', '"outcome":"dropped"'],
       ['"stores ', '"stores 9'],
-      ['"outbox.n3 = [', '"outbox.n3 = [9'],
+      ['"outbox.n3 = Set {', '"outbox.n3 = Set {9'],
       ['"lacks ', '"has '],
       [`"at":${events[0]?.at}`, '"at":1'],
     ] as const)

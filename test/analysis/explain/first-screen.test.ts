@@ -64,7 +64,7 @@ it('shows the batch that overtook the ignored one', async () => {
   })
   expect(draw()).toMatch(/210 ms.*batch seq=2.*230 ms.*batch seq=1/s)
   expect(draw()).toContain('lastSeq.get(src) = 2')
-  expect(draw()).not.toContain('lastSeq = {')
+  expect(draw()).not.toContain('lastSeq = ')
 })
 
 it('shows the lost ack, and the second delivery that it caused', async () => {
