@@ -65,7 +65,7 @@ function buildExcerpt(
   if (keyLine === undefined) return undefined
   const ran = source.expand(call.lines)
   // Any value may be the one that caused an error.
-  const notes = errorLine ? annotateCall(call, calls, subject) : selectNotes(call, subject, calls)
+  const notes = thrown?.call === call ? annotateCall(call, calls, subject) : selectNotes(call, subject, calls)
   if (errorLine) notes.unshift({ line: errorLine, text: 'threw here', kind: 'effect' })
 
   // In `node.every(200, round)`, the interval is part of the handler, although it's outside the function.

@@ -6,7 +6,7 @@ import { addSlipToExplanation } from '../../report/slip.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
-import type { RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
+import type { RecordedCall, RecordedCode, RecordingLimit } from '../../runtime/program/code-recording.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { CallIndex } from './calls.ts'
 import { prioritizeEvent } from './event-priority.ts'
@@ -20,15 +20,19 @@ import { editsPeer, editsSubject, findSubject, removesSubject, type Subject } fr
 import { describeResult, listUnanswered } from './wording.ts'
 
 /** Instrumenting more events than this would noticeably delay a report, so a longer run is recorded only in part. */
-export const maxRecordedEvents = 6000
+const maxRecordedEvents = 6000
 const maxEventsToReachCause = 20_000
 
-/** How many events to record. The code of the blamed event is worth a longer wait. */
-export function getRecordingLimit({ id, steps = [] }: CheckResult): number {
-  if (id === crashCheckId) return maxEventsToReachCause
-  const causeId = findCauseStep(steps)?.eventId ?? 0
+/** How much of a run to record. The code of the blamed event is worth a longer wait. */
+export function getRecordingLimit({ id, steps = [], tally, traffic }: CheckResult): RecordingLimit {
+  if (id === crashCheckId) return { maxEvents: maxEventsToReachCause }
+  const cause = findCauseStep(steps)
+  const causeId = cause?.eventId ?? 0
+  // The call that sent a counted message makes sense without the calls before it.
+  if ((tally || traffic) && cause?.kind === 'send')
+    return { maxEvents: maxRecordedEvents, mustInclude: cause.at }
   const needsMore = causeId >= maxRecordedEvents && causeId < maxEventsToReachCause
-  return needsMore ? maxEventsToReachCause : maxRecordedEvents
+  return { maxEvents: needsMore ? maxEventsToReachCause : maxRecordedEvents }
 }
 
 const maxChangesPerEvent = 2

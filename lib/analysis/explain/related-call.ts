@@ -3,6 +3,7 @@ import { isClient, isHeader } from '../../simulator/protocol/message.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { editsOtherLink, findDiscardedReply, removesSubject, type Subject } from './subject.ts'
+import { findThrowSite } from './throw-site.ts'
 
 const linesToStoreAndReply = 2
 
@@ -76,7 +77,9 @@ function findSetup(call: RecordedCall, writers: RecordedCall[], calls: CallIndex
   const startup = calls
     .callsOf(call.node)
     .findLast(({ activity, at }) => activity === startupLabel && at <= call.at)
-  return startup && isRead(call, calls) && readsStateOf(call, startup, calls) ? startup : undefined
+  const thrown = findThrowSite(calls)
+  const reportsState = isRead(call, calls) || (thrown?.call === call && thrown.isAtRegistration)
+  return startup && reportsState && readsStateOf(call, startup, calls) ? startup : undefined
 }
 
 /** The last call that took the failure's value out of one of a node's variables. */

@@ -18,7 +18,7 @@ export type CallSelection = {
 
 export function selectCalls(subject: Subject, calls: CallIndex): CallSelection {
   const { steps, cause } = subject
-  const { until = Infinity } = calls.recording
+  const { from = -Infinity, until = Infinity } = calls.recording
   const byStep: (RecordedCall | undefined)[] = []
   const cited: RecordedCall[] = []
   for (const step of steps) {
@@ -28,8 +28,10 @@ export function selectCalls(subject: Subject, calls: CallIndex): CallSelection {
     // A check may blame the receiver of a message that it cites.
     const blamesReceiver =
       step === cause && step.kind === 'send' && step.node !== undefined && step.node === step.link?.to
-    if (step === cause && calls.run.trace.end.kind === 'threw') byStep.push(findThrowSite(calls)?.call)
-    else if (step.at >= until) byStep.push(undefined)
+    // Any other call would pass for one that sent a counted message.
+    if (subject.isCount && step.kind === 'send' && !blamesReceiver) byStep.push(own)
+    else if (step === cause && calls.run.trace.end.kind === 'threw') byStep.push(findThrowSite(calls)?.call)
+    else if (step.at < from || step.at >= until) byStep.push(undefined)
     else if (own && !blamesReceiver) byStep.push(own)
     else byStep.push(findStandIn(step, byStep, subject, calls))
   }

@@ -18,6 +18,8 @@ export type Subject = {
   value: Value | undefined
   /** Whether the failure is about how fast the value spread. */
   isLate: boolean
+  /** Whether the failure is about a number of messages, or their total size. */
+  isCount: boolean
   /** The nodes of the steps, starting with the one at fault. */
   nodes: string[]
   /** Whether a recorded text has the value, or a store entry's key or value, as a whole word. */
@@ -52,6 +54,7 @@ export function findSubject(check: CheckResult, run: Run): Subject {
     endsAt: Math.max(at, ...steps.map((step) => step.at)),
     value,
     isLate: check.picture === 'spread',
+    isCount: check.tally !== undefined,
     nodes: [...new Set(named)].filter((node): node is string => run.nodes.includes(node ?? '')),
     isMentionedIn: (text) =>
       listWords(text).some((word) => words.has(word)) || strings.some((string) => text.includes(string)),

@@ -1,11 +1,17 @@
 import path from 'node:path'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
-import { unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import { startupLabel, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import type { IndexedLine } from './source-index.ts'
 
-type ThrowSite = { call: RecordedCall; line: IndexedLine }
+type ThrowSite = {
+  call: RecordedCall
+  /** Absent if none of the call's lines threw. */
+  line?: IndexedLine
+  /** The runtime rejects an invalid reply after the handler has returned, so that error is located at its `node.on`. */
+  isAtRegistration: boolean
+}
 
 /** The line of a run's uncaught error, and the call that ran it. Undefined if the recording can't tell. */
 export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
@@ -20,12 +26,15 @@ export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
   const isRejection = end.while === unhandledRejectionLabel
   const last = isRejection ? recording.calls[recording.rejectingCall ?? -1] : calls.callsOf(end.node).at(-1)
   if (last === undefined || (!isRejection && last.at !== end.at)) return undefined
+  const isAtRegistration = calls
+    .callsOf(last.node)
+    .some(({ activity, lines }) => activity === startupLabel && source.listInOrder(lines).some(isErrorLine))
   // A line with an `await` starts in one call, and can throw in a later one.
   for (const call of [last, findRequester(last, calls)]) {
     const line = call && [...source.expand(call.lines)].find(isErrorLine)
-    if (call && line) return { call, line }
+    if (call && line) return { call, line, isAtRegistration }
   }
-  return undefined
+  return isAtRegistration ? { call: last, isAtRegistration } : undefined
 }
 
 /** If `call` handles an RPC's reply or its timeout, the call that sent that RPC. */

@@ -154,18 +154,18 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       const options = { seed: defaultSeed, onEvent, shrinkSignal }
       return (await gradeSubmission(runner, { task, file: program }, context, options)).report
     },
-    async recordCode(file, trace, maxEvents = Infinity, number) {
+    async recordCode(file, trace, limit, number) {
       const { bundleProgram } = await import('../../runtime/build/bundle.ts')
       const { recordCode } = await import('../../runtime/recording/record-code.ts')
       const bundled = await bundleProgram(file)
       // The program did build when it produced the trace.
       if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
       // Finding the line of each write makes a long recording noticeably slower.
-      const auditsWrites = Math.min(maxEvents, trace.events.length) <= 50_000
+      const auditsWrites = Math.min(limit?.maxEvents ?? Infinity, trace.events.length) <= 50_000
       const stubs = allTasks(track)
         .filter((task) => task.number === number)
         .flatMap(listStubVersions)
-      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, maxEvents, stubs })
+      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, ...limit, stubs })
     },
     checkNames: async (program, signal) =>
       (await import('../../submission/compiler/check-names.ts')).checkNames(program, signal),

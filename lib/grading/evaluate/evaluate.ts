@@ -1,3 +1,4 @@
+import { citeCountedSend } from '../../analysis/explain/counted-send.ts'
 import { describePicture } from '../../analysis/explain/tally.ts'
 import { formatList } from '../../common/format.ts'
 import { toFailureDetails } from '../../report/failure-details.ts'
@@ -211,9 +212,10 @@ function describeViolation(check: Check, run: Run, finding: Violation) {
   const slow = deadlineMs === undefined ? undefined : explainSlowSpread(run, finding)
   const retold = slow ?? finding.shownAs
   const shown = retold && run.plan.shrunkFrom ? addContextSteps(run, retold) : (retold ?? finding)
+  const shownPicture = slow ? 'spread' : (shown.picture ?? picture)
   return {
-    ...toFailureDetails(shown),
-    ...describePicture(slow ? 'spread' : (shown.picture ?? picture), shown),
+    ...toFailureDetails(citeCountedSend(run, shown, shownPicture)),
+    ...describePicture(shownPicture, shown),
   }
 }
 

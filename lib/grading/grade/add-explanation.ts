@@ -46,7 +46,7 @@ async function explainCheck(
     const { recordCode } = await import('../../runtime/recording/record-code.ts')
     const recorded = await recordCode(sandbox, bundle, run.trace, {
       auditsWrites: true,
-      maxEvents: getRecordingLimit(check),
+      ...getRecordingLimit(check),
       stubs: listStubVersions(task),
     })
     if (recorded.kind === 'recorded') recording = recorded

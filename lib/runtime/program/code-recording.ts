@@ -91,8 +91,17 @@ export type RecordedCode = {
   calls: RecordedCall[]
   /** The index of the call that caused the run's unhandled rejection, if it has one. */
   rejectingCall?: number | undefined
-  /** Set if only the start of the run was recorded, up to this simulated time in ms. */
+  /** Set if the recording stopped early, at this simulated time in ms. */
   until?: number | undefined
+  /** Set if the recording skipped to this time. It then has no variables, and only the startups and timers of earlier calls. */
+  from?: number | undefined
+}
+
+export type RecordingLimit = {
+  /** A longer run is recorded only up to the time of this event. */
+  maxEvents?: number
+  /** A simulated time. If `maxEvents` doesn't reach it, the calls at that time are recorded instead. */
+  mustInclude?: number
 }
 
 export type CodeRecording =

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { CodeRecording } from '../program/code-recording.ts'
+import type { CodeRecording, RecordingLimit } from '../program/code-recording.ts'
 import { isGoProgram } from '../program/go-code.ts'
 import type { Bundle } from '../program/source-location.ts'
 import { tryParsing } from '../program/syntax-tree.ts'
@@ -11,34 +11,35 @@ import { instrument } from './instrument.ts'
 import { outlineSource } from './outline-source.ts'
 import { resolveCalls } from './resolve-calls.ts'
 
+type RecordingOptions = RecordingLimit & { auditsWrites?: boolean; stubs?: string[] }
+
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each call. A run that threw or
  * exceeded a cap is recorded up to that point, unless it `wasCutOff`.
  *
  * `auditsWrites` adds `end` and `locals` to the calls, and `line` to their changes.
- * With `maxEvents`, a longer run is recorded only up to the time of that event.
  */
 export async function recordCode(
   sandbox: ProgramRunner,
   bundle: Bundle,
   trace: Trace,
-  { auditsWrites = false, maxEvents = Infinity, stubs = [] as string[] } = {},
+  { auditsWrites = false, stubs = [], ...limit }: RecordingOptions = {},
 ): Promise<CodeRecording> {
   if (sandbox.record === undefined || isGoProgram(bundle.code))
     return { kind: 'unavailable', reason: 'unsupported-language' }
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
-  const until = trace.events[maxEvents]?.at
+  const { from, until } = selectInterval(trace, limit)
   if (until === undefined && wasCutOff(trace)) return { kind: 'unavailable', reason: 'too-large' }
 
   const instrumented = tryParsing(() => instrument(bundle, { auditsWrites }))
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   const { code, sources } = instrumented
   const plan = until === undefined ? trace.plan : { ...trace.plan, until, awaitsReplies: false }
-  const rerun = await sandbox.record(code, plan)
+  const rerun = await sandbox.record(code, plan, from)
   if (rerun.kind !== 'ended')
     return { kind: 'unavailable', reason: rerun.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
-  if (!isSameRun(trace, rerun, until)) return { kind: 'unavailable', reason: 'program-changed' }
+  if (!isSameRun(trace, rerun, until, from)) return { kind: 'unavailable', reason: 'program-changed' }
 
   const calls = resolveCalls(rerun.probedCalls, instrumented).filter(({ at }) => at < (until ?? Infinity))
   const outlines = Object.fromEntries(
@@ -52,8 +53,18 @@ export async function recordCode(
     stubs,
     calls,
     rejectingCall: rerun.rejection?.call,
+    from,
     until,
   }
+}
+
+function selectInterval(
+  { events }: Trace,
+  { maxEvents = Infinity, mustInclude = -Infinity }: RecordingLimit,
+) {
+  const until = events[maxEvents]?.at
+  if (until === undefined || mustInclude < until) return { until }
+  return { from: mustInclude, until: events.find(({ at }) => at > mustInclude)?.at }
 }
 
 /** Whether the run hit a cap that the parent process enforces, as in a message storm. A rerun might not stop at the same event. */
@@ -61,13 +72,15 @@ function wasCutOff({ end }: Trace): boolean {
   return end.kind === 'capped' && ['repeats', 'send-loop', 'trace-size', 'step-time'].includes(end.cap)
 }
 
-/** Whether the rerun repeated the trace: all of it, or the part before the time `until`. */
+/** Whether the rerun repeated the trace: all of it, or the part between the times `from` and `until`. */
 function isSameRun(
   trace: Trace,
   rerun: Extract<RunnerResult, { kind: 'ended' }>,
   until: number | undefined,
+  from = -Infinity,
 ): boolean {
-  const isRepeated = (event: TraceEvent, id: number) => isSameEvent(event, rerun.events[id])
+  const isRepeated = (event: TraceEvent, id: number) =>
+    event.at < from || isSameEvent(event, rerun.events[id])
   if (until !== undefined)
     return trace.events.every((event, id) => event.at >= until || isRepeated(event, id))
   const endKind = rerun.rejection === undefined ? rerun.end.kind : 'threw'

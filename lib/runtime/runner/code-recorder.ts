@@ -5,7 +5,7 @@ import probeSource from 'virtual:probe'
 import type { NewEvent, Recorder } from '../../simulator/cluster/recorder.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
-import { observerLabel } from '../../simulator/trace/event.ts'
+import { observerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import type { TimerAction } from '../program/code-recording.ts'
 import type { Probe, ProbeControl, ProbedCall, ProbeHost, ProbeModule } from '../program/probe-api.ts'
 import { realmScriptName } from '../program/script-names.ts'
@@ -28,6 +28,8 @@ const modules = new WeakMap<vm.Context, ProbeModule>()
 export class CodeRecorder implements Recorder {
   readonly #next: Recorder
   readonly #usesStdio: boolean
+  /** See `RecordedCode.from`. */
+  readonly #from: number | undefined
   readonly #controls = new Map<string, ProbeControl>()
   #batch: ProbedCall[] = []
   /** The latest call. It's kept after its code returns, because the observer may be the first to record its timer event. */
@@ -42,9 +44,10 @@ export class CodeRecorder implements Recorder {
   /** For each promise, the index of the call that settled it. Node.js reports a rejection long after that call. */
   readonly settlingCalls = new WeakMap<object, number>()
 
-  constructor(next: Recorder, usesStdio: boolean) {
+  constructor(next: Recorder, usesStdio: boolean, from?: number) {
     this.#next = next
     this.#usesStdio = usesStdio
+    this.#from = from
   }
 
   /** Creates the probe for a node's new incarnation. */
@@ -55,6 +58,8 @@ export class CodeRecorder implements Recorder {
     const module = modules.get(context) ?? (probeScript.runInContext(context) as ProbeModule)
     modules.set(context, module)
     const control = module.createProbe(this.#host)
+    // Track no variables, or the first recorded call would seem to make the changes of all the skipped ones.
+    if (this.#from !== undefined) control.probe.isStarting = false
     this.#controls.set(node, control)
     return control.probe
   }
@@ -90,7 +95,7 @@ export class CodeRecorder implements Recorder {
     this.#isRunning = false
     try {
       const control = this.#controls.get(this.#call.node)
-      this.#inspected += control?.endCall() ?? 0
+      if (!this.#isSkipped(this.#call)) this.#inspected += control?.endCall() ?? 0
       // From here on, the probe sees the observer's read.
       control?.beginCall()
     } catch {
@@ -101,7 +106,7 @@ export class CodeRecorder implements Recorder {
   record(event: NewEvent): number {
     const call = this.#call
     const isOwnSend = event.kind === 'send' && this.#isRunning && event.src === call?.node
-    const site = isOwnSend ? this.#findSendSite(event.src, event.body) : undefined
+    const site = isOwnSend && !this.#isSkipped(call) ? this.#findSendSite(event.src, event.body) : undefined
     const id = this.#next.record(event)
     if (site !== undefined) call?.sends.push([id, site])
     if (event.kind === 'timer' && call !== undefined) call.eventId = id
@@ -157,12 +162,17 @@ export class CodeRecorder implements Recorder {
     return typeof found === 'number' ? found : -1
   }
 
+  #isSkipped({ at, activity }: ProbedCall): boolean {
+    return this.#from !== undefined && at < this.#from && activity !== startupLabel
+  }
+
   get #isTooLarge(): boolean {
     return this.#size > maxSize || this.#inspected > maxInspected
   }
 
   #flush(): void {
-    sendToParent(this.#isTooLarge ? { kind: 'code-too-large' } : { kind: 'code', calls: this.#batch })
+    const calls = this.#batch.filter((call) => call.timers || !this.#isSkipped(call))
+    sendToParent(this.#isTooLarge ? { kind: 'code-too-large' } : { kind: 'code', calls })
     this.#batch = []
   }
 

@@ -127,12 +127,12 @@ function closeOpenRun(options: { reusable: boolean }): void {
 }
 
 async function runOnce(program: RealmProgram, command: RunPlanCommand): Promise<RunEnd> {
-  const { plan, watch } = command
+  const { plan, watch, recordsFrom } = command
   const now = () => performance.now()
   const recorder = new StreamingRecorder(command, now)
   rejection = undefined
   const stopWatching = watch === 'calls' ? watchPromiseLoops(() => recorder.lastSentAt, now) : () => {}
-  const end = program.run(plan, recorder, watch && recorder)
+  const end = program.run(plan, recorder, watch && recorder, recordsFrom)
   stopWatching()
   recorder.heartbeat('', unhandledRejectionLabel, end.at)
   // Node.js reports unhandled rejections only after the stack unwinds.

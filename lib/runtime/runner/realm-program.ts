@@ -95,9 +95,10 @@ export class RealmProgram implements NodeProgram {
     this.#pool = pool
   }
 
-  run(plan: Plan, recorder: Recorder, logWatcher?: LogWatcher): RunEnd {
+  run(plan: Plan, recorder: Recorder, logWatcher?: LogWatcher, recordsFrom?: number): RunEnd {
     this.#logWatcher = logWatcher
-    if (this.#isInstrumented) this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1)
+    if (this.#isInstrumented)
+      this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1, recordsFrom)
     const simulation = new Simulation(plan, this, this.#codeRecorder ?? recorder)
     this.#simulation = simulation
     // Like stack traces, this is worth its cost only in a run that is known to throw.

@@ -23,6 +23,8 @@ export type RunnerCommand =
       plan: Plan
       watch?: WatchMode
       isInstrumented?: boolean
+      /** See `RecordedCode.from`. */
+      recordsFrom?: number | undefined
       isLive?: boolean
       /** Large bodies are compressed once the nodes have sent this many bytes. */
       compressAfterBytes?: number | undefined

@@ -18,6 +18,7 @@ export type RunListeners = RunSupervision & WatchdogPolicy
 type RunRequest = RunListeners & {
   runner: RunnerProcess
   plan: Plan
+  recordsFrom?: number | undefined
   /** Keeps the simulation open. `resume` continues the runner's open simulation, which has produced `events`. */
   live?: { resume: { extension: PlanExtension; events: readonly TraceEvent[] } | undefined } | undefined
 }
@@ -95,7 +96,7 @@ function toCommand(request: RunRequest & WatchdogOptions): RunnerCommand {
     kind: 'run',
     plan,
     ...(watch && { watch }),
-    ...(isInstrumented && { isInstrumented }),
+    ...(isInstrumented && { isInstrumented, recordsFrom: request.recordsFrom }),
     ...(live && { isLive: true }),
     ...(raiseCaps && { asksAtCap: true }),
     checkpointWork: checkpoints?.everyWork,

@@ -114,16 +114,18 @@ export class Sandbox {
   }
 
   /** Runs instrumented code once, ahead of all queued runs. See `recordCode`. */
-  record(code: string, plan: Plan): Promise<RunnerResult> {
-    return this.#queue.add(() => this.#record(code, plan), { priority: 1 })
+  record(code: string, plan: Plan, recordsFrom?: number): Promise<RunnerResult> {
+    return this.#queue.add(() => this.#record(code, plan, recordsFrom), { priority: 1 })
   }
 
-  async #record(code: string, plan: Plan): Promise<RunnerResult> {
+  async #record(code: string, plan: Plan, recordsFrom: number | undefined): Promise<RunnerResult> {
     const runner = this.#idle.pop() ?? this.#createRunner()
     const result = await runOnce(code, {
       runner,
       plan,
       isInstrumented: true,
+      // A rerun that skips ahead can be as heavy as the run itself.
+      ...(recordsFrom !== undefined && { recordsFrom, compressAfterBytes }),
       heartbeatTimeoutMs: stuckAfterMs,
     })
     if (this.#closed) throw new Error(closedMessage)

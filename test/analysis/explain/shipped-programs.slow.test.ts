@@ -1,11 +1,13 @@
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { maxRecordedEvents } from '../../../lib/analysis/explain/explain.ts'
+import { getRecordingLimit } from '../../../lib/analysis/explain/explain.ts'
 import { listPrograms } from '../../../lib/course/track/solutions.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
 import type { GradeResult } from '../../../lib/grading/grade/result.ts'
+import { createCrashCheck } from '../../../lib/report/crash-check.ts'
+import { findLeadingCheck } from '../../../lib/report/report.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { getGeneratedScenarios } from '../../../lib/rules/grader/planned-runs.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
@@ -54,9 +56,11 @@ it.for(mistakes)('the explanations of $name refer only to their own runs', async
     if (report.verdict === 'violated') expect.soft(report.explanation, command).toBeDefined()
     if (report.explanation === undefined) continue
     explained.push(command)
+    const check = findLeadingCheck(report) ?? createCrashCheck(report, featuredRun)
+    expect.assert(check)
     const recording = await recordCode(harness.sandbox, bundle, featuredRun, {
       auditsWrites: true,
-      maxEvents: maxRecordedEvents,
+      ...getRecordingLimit(check),
     })
     const calls = recording.kind === 'recorded' ? recording.calls : []
     const unfounded = findUnfounded(report.explanation, new Run(featuredRun), calls)

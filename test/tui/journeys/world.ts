@@ -164,9 +164,9 @@ export async function createWorlds() {
       findCurrentFailure: (...args) => watchWork(real.findCurrentFailure(...args)),
       studyTexts: () => once(['study'], real.studyTexts),
       race: (config) => once([config], () => real.race(config)),
-      recordCode: (file, trace, maxEvents, task) =>
-        once([readFileSync(file, 'utf8'), trace.plan, maxEvents], () =>
-          real.recordCode(file, trace, maxEvents, task),
+      recordCode: (file, trace, limit, task) =>
+        once([readFileSync(file, 'utf8'), trace.plan, limit], () =>
+          real.recordCode(file, trace, limit, task),
         ),
       isCurrent: (result) =>
         once(['current', readFileSync(result.report.file, 'utf8'), result.report.programHash], () =>

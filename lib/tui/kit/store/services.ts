@@ -24,7 +24,7 @@ import type { CheckResult, Report } from '../../../report/report.ts'
 import type { CompilerFindings } from '../../../report/slip.ts'
 import type { PlainGossip } from '../../../rules/grader/grader.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
-import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { CodeRecording, RecordingLimit } from '../../../runtime/program/code-recording.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { SavedResult } from '../../../submission/load-runs.ts'
@@ -91,8 +91,8 @@ export type TuiServices = {
   ): Promise<ComparisonResult>
   /** Runs all of the learner's broadcasts and CRDTs, and sums up their progress. Rejects soon after `signal` aborts. */
   compare(signal: AbortSignal, onProgress: (progress: ComparisonProgress) => void): Promise<Ending>
-  /** Repeats a run of the program in `file` with instrumentation, or only its first `maxEvents` events. `task` adds its stubs. */
-  recordCode(file: string, trace: Trace, maxEvents?: number, task?: string): Promise<CodeRecording>
+  /** Repeats a run of the program in `file` with instrumentation, or only the part within `limit`. `task` adds its stubs. */
+  recordCode(file: string, trace: Trace, limit?: RecordingLimit, task?: string): Promise<CodeRecording>
   /** Asks the compiler for a program's unknown names. It never rejects, and `signal` kills the compiler. */
   checkNames(
     program: { task: string; file: string },

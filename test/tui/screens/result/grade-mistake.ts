@@ -43,8 +43,8 @@ async function gradeMistake(sandbox: Sandbox, number: string, name: string) {
   })
   const bundled = await bundleProgram(file)
   assert(bundled.kind === 'built')
-  const record: TuiServices['recordCode'] = (_file, trace, maxEvents = Infinity) =>
-    recordCode(sandbox, bundled.bundle, trace, { auditsWrites: true, maxEvents })
+  const record: TuiServices['recordCode'] = (_file, trace, limit) =>
+    recordCode(sandbox, bundled.bundle, trace, { auditsWrites: true, ...limit })
   return { events, report, recordCode: record }
 }
 

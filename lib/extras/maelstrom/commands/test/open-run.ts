@@ -25,10 +25,10 @@ export function openTestRun(test: CompletedTest, context: CliContext): Promise<n
   const services: TuiServices = {
     ...shared,
     watchRecord: () => () => {},
-    recordCode: async (_file, trace, maxEvents) =>
+    recordCode: async (_file, trace, limit) =>
       test.file === undefined
         ? { kind: 'unavailable', reason: 'unsupported-language' }
-        : shared.recordCode(test.file, trace, maxEvents),
+        : shared.recordCode(test.file, trace, limit),
   }
   return runTerminalUi(services, context, { only: { report: toReport(test), featuredRun: test.trace } })
 }
