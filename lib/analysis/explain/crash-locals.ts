@@ -8,15 +8,16 @@ export function findCrashLocals(call: RecordedCall, calls: CallIndex): LocalValu
   const { end } = calls.run.trace
   if (call.final === undefined || end.kind !== 'threw' || end.location === undefined) return undefined
   const thrown = findThrowSite(calls)
-  if (thrown?.call !== call) return undefined
+  const errorLine = thrown?.line
+  if (thrown?.call !== call || errorLine === undefined) return undefined
   const functions = calls.source.listFunctions(call)
   if (mayContinueAfterThrow(functions) || functions.some(mayRecurse)) return undefined
   // A loop's head or a parameter can throw before the new pass has any values.
   const { statement, locals } = call.final
   const last = calls.source.get(statement)
-  const isSameFunction = functions.some((code) => last && code.includes(last) && code.includes(thrown.line))
+  const isSameFunction = functions.some((code) => last && code.includes(last) && code.includes(errorLine))
   const isPastThrow =
-    statement.line > thrown.line.line ||
+    statement.line > errorLine.line ||
     (statement.line === end.location.line && statement.column >= end.location.column)
   return isSameFunction && isPastThrow ? undefined : locals
 }
