@@ -64,7 +64,7 @@ describe('a crash', () => {
 
   it('has the line that threw a string', async () => {
     const { calls } = await record(inHandler("if (n.size > 0) throw 'too many'"))
-    expect(findThrowSite(calls)?.line.line).toBe(6)
+    expect(findThrowSite(calls)?.line?.line).toBe(6)
   })
 
   it.each([
