@@ -46,6 +46,11 @@ export function findLastFailure(task: Task, workspace: Workspace): string | unde
   return run && runIdForPlan(task.number, run.plan)
 }
 
+/** The ID of the run in which the task's latest grading missed this star, if it did. */
+export function findLastStarMiss(task: Task, workspace: Workspace, star: string): string | undefined {
+  return loadLastResult(task, workspace)?.report.checks.find(({ id }) => id === star)?.replay
+}
+
 /** The task's latest result, if it has a failing run, and `file` is the graded file and hasn't changed since. */
 export async function findCurrentFailure(
   task: Task,

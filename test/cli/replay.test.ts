@@ -1,6 +1,8 @@
 import { copyFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { resolveTask } from '../../lib/course/track/resolve-task.ts'
+import { solutionFile } from '../../lib/course/track/solutions.ts'
 import { expectSuccess, gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, solutionPath } from './workbench.ts'
 
@@ -81,6 +83,21 @@ it("replays a task's last failure, until the task passes", async () => {
   expect(await replayTask()).toMatchObject({ code: 0 })
   await gradeAsJson('1.1', { cwd })
   expect(await replayTask()).toMatchObject({ code: 2, errorCode: 'no-failure' })
+})
+
+it("replays a task's missed star on the graded run", async () => {
+  const cwd = await createDirWithWorkspace()
+  const replayStar = () => runWorkbench('replay 1.4 --star few-forwards', { cwd })
+  expect(await replayStar()).toMatchObject({ code: 2, errorCode: 'no-failure' })
+  copyFileSync(
+    solutionFile(resolveTask('1.4', { cwd })),
+    join(cwd, 'gossip-workspace/1-naive-broadcast/4-batching.ts'),
+  )
+  const { runId } = await gradeAsJson('1.4', { cwd })
+  const { code, stdout, stderr } = await replayStar()
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+  expect(stdout).toContain(`replay ${runId} --star few-forwards`)
+  expect(stdout).not.toContain('shrunk')
 })
 
 it("shows a task's problem as a demonstration, with the example's table and no verdict", async () => {

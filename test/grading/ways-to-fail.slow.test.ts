@@ -1,12 +1,13 @@
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, assert, describe, expect, it } from 'vitest'
 import { resolveTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { grade } from '../../lib/grading/grade/grade.ts'
+import { grade, gradeRuns } from '../../lib/grading/grade/grade.ts'
 import { replay } from '../../lib/grading/grade/replay.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import { findLeadingCheck, type Report } from '../../lib/report/report.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
+import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { describeLead, getOfferedRun } from '../support/lead.ts'
 
@@ -82,7 +83,46 @@ it('shrinks and explains a missed star on request', async () => {
   expect(report.verdict).toBe('passed')
   expect(findLeadingCheck(report)).toMatchObject({ id: 'pull', size: { nodes: 2 } })
   expect(listNotes(report)).toContainEqual(expect.stringContaining('TypeError'))
+  expect(getOfferedRun(report)).toEqual({ ...id, shrunk: false })
   await expect(replay({ ...options, star: 'push' }, id)).rejects.toMatchObject({ code: 'unknown-star' })
+})
+
+describe('a budget for one workload', () => {
+  const id = { task: '3.3', scenario: 'long-values', seed: 1001 }
+
+  it('is explained on that run', async () => {
+    const options = await getOptions('3.3-resends-long-values.ts')
+    const check = findLeadingCheck((await replay({ ...options, star: 'payload' }, id)).report)
+    expect(check).toMatchObject({ id: 'payload', size: { nodes: 6 } })
+    expect(check?.shrunkFrom).toBeUndefined()
+  })
+
+  it("doesn't judge a run that was shrunk for another check", async () => {
+    const options = await getOptions('3.3-resends-long-values.ts')
+    const run = planRuns(options.grader, 1).find(({ scenario }) => scenario.name === id.scenario)
+    assert(run)
+    const { report } = await replay(options, id, {
+      ...run.plan,
+      shrunkFor: { check: 'convergence', reason: 'lost' },
+      shrunkFrom: { nodes: 25, requests: 50, faults: 0, messages: 1000 },
+    })
+    expect(report.verdict).toBe('passed')
+    expect(report.checks.find(({ id }) => id === 'payload')?.status).toBe('skipped')
+  })
+})
+
+it('leads with a small generated run instead of a large hand-written one', async () => {
+  const options = await getOptions('1.5-size-digest.ts')
+  const runs = planRuns(options.grader, 1).filter(
+    ({ scenario, plan }) => ['lossy-grid', 'generated'].includes(scenario.name) && plan.seed === 1001,
+  )
+  const failedSizes: number[] = []
+  const onEvent = (event: GradeEvent) => {
+    if (event.kind === 'run' && event.failed.length > 0) failedSizes.push(event.trace.plan.nodes.length)
+  }
+  const { report } = await gradeRuns({ ...options, onEvent }, runs)
+  expect(failedSizes).toContain(25)
+  expect(findLeadingCheck(report)).toMatchObject({ scenario: 'generated', size: { nodes: 2 } })
 })
 
 it.each(['5.4-transfer-signs.js', '4.4-shrinks-twice.js', '3.3-shrunk-run-fails-twice.ts', '5.5-nan.ts'])(

@@ -37,7 +37,8 @@ export async function resolveRun({
   const saved = loadSavedRun(submission, id, context)
   if (saved !== undefined && saved.programHash !== hashBundle(await bundleProgram(file)))
     context.notify('The program has changed since this run was saved. Rerunning it with the current version.')
-  if (saved === undefined && run.shrunk) {
+  // No grading saves a star's shrunk run, so the advice wouldn't help.
+  if (saved === undefined && run.shrunk && options.star === undefined) {
     const advice = findWorkspaceForRuns(submission, context)
       ? 'Grade the program again to save its runs.'
       : 'To save runs, create a workspace with `npx workbench start`.'

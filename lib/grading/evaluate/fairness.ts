@@ -51,7 +51,7 @@ export async function keepIfFair(
   return { ...evaluation, findings }
 }
 
-/** For a shrunk plan, keeps only the checks that our solution passes, and drops the coverage goals. */
+/** For a shrunk plan, keeps only the checks that apply at any size and that our solution passes, and drops the coverage goals. */
 export async function restrictGraderToPlan(
   { task, grader, sandbox }: GradingContext,
   plan: Plan,
@@ -60,7 +60,9 @@ export async function restrictGraderToPlan(
   const ours = await trySolution({ grader, sandbox, program: await bundleSolution(task) }, plan)
   // Looking into a missed star must not cost a program its pass.
   const isForStar = grader.checks.some(({ id, isStar }) => isStar && id === plan.shrunkFor?.check)
-  const applies = (check: Check) => ours.passes(check) && (check.isStar || !isForStar)
+  const isRelevant = ({ id, modes }: Check) =>
+    id === plan.shrunkFor?.check || (!isForStar && !modes.includes('no-shrink'))
+  const applies = (check: Check) => isRelevant(check) && ours.passes(check)
   return {
     ...grader,
     checks: grader.checks.map((check) => (applies(check) ? check : { ...check, scenarios: [] })),

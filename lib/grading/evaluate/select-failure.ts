@@ -27,10 +27,13 @@ export type FeaturedFailure = FailedCheck & {
 /** All the runs, and the one counterexample that stands for its check. */
 export type Selection = Readonly<{ tally: Tally; failure: FeaturedFailure | undefined }>
 
+/** A larger run often barely shrinks, so it's harder to follow than a small generated one. */
+const maxPreferredNodes = 5
+
 /**
  * Picks the first required check that failed, with traffic rules last, and the smallest of its failing runs that shows a
- * known mistake, or else has plain data, or else the smallest. Hand-written runs come first, because they were designed to
- * teach. So do checks that fail with plain data, because unusual data distracts from a bug that doesn't need it.
+ * known mistake, or else has plain data, or else the smallest. Small hand-written runs come first, because they were designed
+ * to teach. So do checks that fail with plain data, because unusual data distracts from a bug that doesn't need it.
  */
 export function selectFailure(tally: Tally): FeaturedFailure | undefined {
   const { grader, missedGoal, fatalRun, witnesses } = tally
@@ -44,7 +47,9 @@ export function selectFailure(tally: Tally): FeaturedFailure | undefined {
   const failed = getCheckTally(tally, check).failingRuns
   const hasTeachingRun = failed.some((other) => !isGenerated(other) && !triesTimings(other))
   const candidates = hasTeachingRun ? failed.filter((other) => !triesTimings(other)) : failed
-  const failingRuns = sortBySize(candidates).sort((a, b) => Number(isGenerated(a)) - Number(isGenerated(b)))
+  const isPreferred = (other: FailingRun) =>
+    !isGenerated(other) && other.run.nodes.length <= maxPreferredNodes
+  const failingRuns = sortBySize(candidates).sort((a, b) => Number(isPreferred(b)) - Number(isPreferred(a)))
   const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
   const failingRun = found?.failure ?? failingRuns.find(isPlain) ?? (failingRuns[0] as FailingRun)
   return { kind: 'violation', check, failingRun, mistake: found?.mistake }

@@ -1,5 +1,5 @@
 import { UserError } from '../../common/user-error.ts'
-import type { RunId } from '../../report/run-id.ts'
+import { type RunId, runIdForPlan } from '../../report/run-id.ts'
 import { buildSeededPlan, planRuns } from '../../rules/grader/planned-runs.ts'
 import { toGradingSeed } from '../../rules/scenarios/run-seeds.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
@@ -15,7 +15,7 @@ import { decideVerdict, type Judgment } from './verdict.ts'
 
 /**
  * Grades the program on a single run, using the saved plan or else rebuilding it from the run ID. With `star`, it
- * shrinks the run for that missed star, which a grading doesn't take the time to do.
+ * explains that missed star, and shrinks its run if the rule allows. A grading doesn't take the time to do that.
  */
 export async function replay(
   options: GradeOptions & { star?: string | undefined },
@@ -41,10 +41,22 @@ export async function replay(
       (hasPassed ? undefined : await findGradedPlan(built, id)) ??
       getFeaturedPlan(await shrinkJudgment(job, await confirmDiagnosis(job, judged, singleRun), singleRun))
     // Every check's result must describe the run that is shown, and not the one that it was shrunk from.
-    if (smaller?.shrunkFrom) return replay(built, id, smaller)
+    if (smaller?.shrunkFrom) {
+      const result = await replay(built, id, smaller)
+      return hasPassed ? offerOriginalRun(result, plan) : result
+    }
   }
   const result = await reportJudgment(job, judged, { singleRun, shrinks: false })
   return finishGrading(job, amendReport(result, { isReplay: true }))
+}
+
+/** A run that was shrunk for a star is never saved. Replaying the original for that star shrinks it the same way. */
+function offerOriginalRun(result: GradeResult, original: Plan): GradeResult {
+  const { task, checks } = result.report
+  const id = runIdForPlan(task, original)
+  return amendReport(result, {
+    checks: checks.map((check) => (check.replay ? { ...check, replay: id } : check)),
+  })
 }
 
 /** Leads with the failure that the plan was shrunk for or, if the run passes, with a missed star. */

@@ -77,6 +77,7 @@ export default defineGrader({
     star('few-forwards', 'On a busy full mesh, 200 values cost at most 426 messages', beatsFloodingBy(7.5), {
       judges: subjects.forwards,
       only: ['mesh-5'],
+      modes: ['no-shrink'],
     }),
     star('durability', 'Acknowledged values survive a crash', keepsAckedValues, {
       judges: subjects.all(subjects.writesToSpread('broadcast'), subjects.crashes),

@@ -89,7 +89,12 @@ export default defineGrader({
       'repair-cost',
       'Repairing 3 values out of 2,000 costs at most 20% as much as sending them all',
       limitsRepairCost,
-      { judges: repairsAfterHeal, only: ['small-difference'], modes: ['long-strings'], picture: 'bytes' },
+      {
+        judges: repairsAfterHeal,
+        only: ['small-difference'],
+        modes: ['long-strings', 'no-shrink'],
+        picture: 'bytes',
+      },
     ),
   ],
   mistakes,

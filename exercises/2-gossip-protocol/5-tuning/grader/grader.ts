@@ -79,6 +79,7 @@ export default defineGrader({
     star('low-cost', 'Costs under 5 messages per request, within the same latency limits', isCheaperAndFast, {
       judges: subjects.all(subjects.messages, fullLoad),
       only: ['load'],
+      modes: ['no-shrink'],
     }),
   ],
   mistakes,

@@ -74,7 +74,7 @@ export default defineGrader({
     star('payload', 'Long values take at most 1.5 times the bytes that the tree alone needs', limitsPayload, {
       judges: peerArrivals,
       only: ['long-values'],
-      modes: ['long-strings'],
+      modes: ['long-strings', 'no-shrink'],
       picture: 'bytes',
     }),
   ],

@@ -51,7 +51,7 @@ export default defineGrader({
       'pooled-sales',
       'During a 10 s partition, one node can sell all the seats on its side',
       sellsPooledShares,
-      { judges: subjects.replies('buy'), only: ['partition-hot-nodes'] },
+      { judges: subjects.replies('buy'), only: ['partition-hot-nodes'], modes: ['no-shrink'] },
     ),
   ],
   mistakes,

@@ -24,7 +24,7 @@ export const replayCommand = {
   options: {
     file,
     logs,
-    star: { flags: '--star <id>', help: 'shrink the run, and explain this missed star' },
+    star: { flags: '--star <id>', help: 'explain this missed star' },
     diagram: { flags: '--diagram', help: 'print the whole run as a space-time diagram' },
     inspect: { flags: '--inspect', help: 'wait for VS Code or Chrome DevTools; not sandboxed' },
     node: { flags: '--node <id>', help: 'with --inspect, stop only on this node' },

@@ -28,7 +28,7 @@ import type { Report } from '../../../report/report.ts'
 import { findLeadingCheck } from '../../../report/report.ts'
 import { Run } from '../../../rules/checks/run.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { findLastFailure } from '../../../submission/load-runs.ts'
+import { findLastFailure, findLastStarMiss } from '../../../submission/load-runs.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -68,12 +68,20 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
   return getExitCode([report])
 }
 
-/** Returns the argument or, if that names a task, the ID of the run that its last grading failed on. */
-function findRunId({ args: [name = ''], context }: ReplayInvocation): string {
+/** Returns the argument or, if that names a task, the ID of the run in which its last grading failed or missed the star. */
+function findRunId({ args: [name = ''], options: { star }, context }: ReplayInvocation): string {
   const lookup = findTask(loadTrack(), name, context)
   if (lookup.kind === 'unknown') return name
   const { task } = lookup
   const workspace = locateWorkspace(context.cwd)
+  if (star !== undefined) {
+    const missed = workspace && findLastStarMiss(task, workspace, star)
+    if (missed !== undefined) return missed
+    throw new UserError(
+      'no-failure',
+      `Task ${task.number} has no saved run that missed the star "${star}". A passing grading prints the command for each missed star.`,
+    )
+  }
   const id = workspace && findLastFailure(task, workspace)
   if (id !== undefined) return id
   throw new UserError(

@@ -29,9 +29,9 @@ export function createWhyLoader({ services, dispatch, getState, events }: AppSto
   )
 }
 
-/** Shrinks a missed star's run only on request, so that a pass doesn't wait for it. */
+/** Explains a missed star only on request, so that a pass doesn't wait for it. */
 export function showMissedStar(report: Report, star: CheckResult, { services, open, getState }: AppStore) {
-  return open('Shrinking the run that missed this star.', async () => {
+  return open('Replaying the run that missed this star.', async () => {
     const { report: replayed, featuredRun: trace } = await services.replayStar(report, star)
     const check = replayed.checks.find(({ id, status }) => id === star.id && status === 'failed')
     const isCurrent = replayed.programHash === report.programHash && getReport(getRun(getState())) === report

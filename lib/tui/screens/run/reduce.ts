@@ -4,7 +4,7 @@ import { maxLiveEvents } from '../../../render/viewer/preview.ts'
 import { cycle, type RunViewerAction, reduceViewer } from '../../../render/viewer/viewer-actions.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
-import type { CheckResult } from '../../../report/report.ts'
+import type { CheckResult, Report } from '../../../report/report.ts'
 import type { CompilerFindings } from '../../../report/slip.ts'
 import { crashCheckId } from '../../../rules/checks/crash-steps.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -212,7 +212,7 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       // Grading skips the remaining runs after a failure.
       return showReport(
         {
-          ...run,
+          ...dropOverruledRerun(run, event.report),
           plannedRuns: run.completed.length,
         },
         event,
@@ -243,6 +243,15 @@ function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay:
     !viewer?.isPlaying || (viewer.network.trace.plan.nodes.length === 1 && trace.plan.nodes.length > 1)
   const shouldPlay = isIdle && !run.preview && trace.events.length <= maxLiveEvents
   return check || shouldPlay ? { ...run, viewer: createViewer(trace, check, { autoplay }) } : run
+}
+
+/** Only the graded runs decide a star, so a program can earn one that it still misses in a shrunk run. */
+function dropOverruledRerun(run: RunState, { checks }: Report): RunState {
+  const missed = run.rerun?.focus?.check.id
+  const isEarned = checks.some(
+    ({ id, required, status }) => id === missed && !required && status === 'passed',
+  )
+  return isEarned ? { ...run, rerun: undefined, viewer: undefined } : run
 }
 
 function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, autoplay: boolean): RunState {

@@ -42,6 +42,23 @@ it("ends on the report's failure, although the last failing run still fails", ()
   expect(why?.diagnosis).toBe(violatedReport.mistakes[0])
 })
 
+it.each([
+  ['passed', undefined],
+  ['failed', 'star'],
+] as const)("shows a rerun's missed star only if the grading agrees: %s", (status, shown) => {
+  const [check] = failedChecks(violatedReport)
+  assert(check)
+  const star = { ...check, id: 'star', required: false }
+  const previous = viewAfter(...passing, { kind: 'show-star', trace: floodTrace(ring(3), []), check: star })
+  const trace = floodTrace(ring(3), [broadcast(100, 'n1', 42)])
+  const { rerun, viewer } = toActions([
+    { kind: 'rerun', id: '', trace, outcome: 'holds', failed: [star] },
+    ...gradeEvents({ ...passedReport, checks: [{ ...star, status }] }),
+  ]).reduce(reduceRun, startRun('1.1', previous))
+  assert(viewer)
+  expect([rerun?.focus?.check.id, viewer.focus?.check.id]).toEqual([shown, shown])
+})
+
 it('ignores a stop that arrives after the report', () => {
   const graded = passing.reduce(reduceRun, startRun('1.1'))
   expect(reduceRun(graded, { kind: 'ended', outcome: { kind: 'stopped' } }).outcome.kind).toBe('graded')
