@@ -57,5 +57,6 @@ function buildTally(
   const rows =
     sorted.length > maxPictureRows ? [...sorted.slice(0, lastRow), sorted.slice(lastRow).flat()] : sorted
   const total = unit === 'bytes' ? pluralize(countBytes(messages), 'byte') : pluralize(messages.length, noun)
-  return { kind: 'tally', unit, caption: `The ${total}, by message type`, rows: rows.map(toRow) }
+  const caption = `The ${total}, by message type${groups === bySender ? ' and sender' : ''}`
+  return { kind: 'tally', unit, caption, rows: rows.map(toRow) }
 }
