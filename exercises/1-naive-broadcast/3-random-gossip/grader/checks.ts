@@ -86,7 +86,7 @@ export function* limitsIdleTraffic(run: Run) {
     reason: 'idle-traffic',
     message:
       `From ${format.time(from)} to ${format.time(to)}, ` +
-      `long after the last new value, ${nodeCount} sent ${messageCount}. ` +
+      `${nodeCount} sent ${messageCount}. ` +
       `That's ${format.number(rate)}/s per node, and it should be below ${idleTraffic.limit}/s.`,
     at: from,
     expected: idleTraffic.limit,
