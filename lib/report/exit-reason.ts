@@ -120,7 +120,7 @@ function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
   const onNode = end.node === '' ? '' : `on ${end.node} `
   if (end.while === unhandledRejectionLabel)
     return `It was thrown ${onNode}in ${end.while}, and noticed when the run ended.`
-  return `It was thrown ${describeActivity(end, isRealTime)} and nothing caught it.`
+  return `The program failed ${describeActivity(end, isRealTime)}.`
 }
 
 function describeActivity({ node, at, while: label }: AbnormalExit, isRealTime: boolean): string {

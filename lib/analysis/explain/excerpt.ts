@@ -67,6 +67,9 @@ function buildExcerpt(
   // Any value may be the one that caused an error.
   const notes = thrown?.call === call ? annotateCall(call, calls, subject) : selectNotes(call, subject, calls)
   if (errorLine) notes.unshift({ line: errorLine, text: 'threw here', kind: 'effect' })
+  // The recording has only the program's own values.
+  if (errorLine?.code.includes('node.peers') && calls.run.nodes.length === 1)
+    notes.push({ line: errorLine, text: 'node.peers = []', kind: 'value' })
 
   // In `node.every(200, round)`, the interval is part of the handler, although it's outside the function.
   if (timer && timerLine && !ran.has(timerLine)) {

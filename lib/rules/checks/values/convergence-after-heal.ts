@@ -19,7 +19,7 @@ type OverdueValue = {
 }
 
 /** When every node must have a value that was acknowledged at `ackedAt`. */
-export function getValueDeadline(run: Run, ackedAt: number, withinMs: number): number {
+function getValueDeadline(run: Run, ackedAt: number, withinMs: number): number {
   return Math.max(run.healedAt ?? 0, ackedAt, run.plan.faultFreeAt ?? 0) + withinMs
 }
 
