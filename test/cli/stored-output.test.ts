@@ -110,6 +110,7 @@ describe('grade', () => {
     ['register-siblings', '4.4', 'overwrites-siblings'],
     ['counter', '5.5', 'double-counting'],
     ['membership', '5.1', 'no-suspicion-period'],
+    ['unusual-number', '4.1', 'narrowed-numbers'],
     ['over-budget', '1.2', 'echoes-to-sender'],
   ])('%s', (name, task, slug) => expectReport(name, task, readMistake(task, slug)))
 

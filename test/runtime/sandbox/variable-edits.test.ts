@@ -101,7 +101,7 @@ describe("an explanation's variable changes", () => {
       'seen.add(message)',
       'has.n2.add(message)',
     ])
-    expect(changes).toEqual([{ node: 'n1', text: 'has.n2 = [7]', isVariable: true }])
+    expect(changes).toEqual([{ node: 'n1', text: 'has.n2 = Set {7}', isVariable: true }])
   })
 
   it('end at the failure', async () => {
