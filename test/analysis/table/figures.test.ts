@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { buildNetworkView } from '../../../lib/analysis/propagation/network-view.ts'
 import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
 import type { TableFrame } from '../../../lib/analysis/table/frame.ts'
+import { countMessages } from '../../../lib/render/viewer/live-viewer.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { broadcast, floodTrace, line } from '../../render/flood.ts'
 import { findCell } from '../../support/frames.ts'
@@ -23,7 +24,7 @@ describe('a flood on a line of three nodes, 10 ms apart', () => {
     ])
     const byNode = buildTableFrame(network, 205, { rows: 'nodes' })
     expect(readRow(byNode, 'n2', 'correct', 'sent', 'dups')).toEqual(['1/2', '2', '0'])
-    expect([50, 205].map((at) => getMessagesPerOperation(network, at))).toEqual([undefined, 3 / 2])
+    expect([50, 205].map((at) => countMessages(network, at))).toEqual([0, 3])
   })
 
   it('takes the higher of two middle latencies as the median, like the check that limits it', () => {
