@@ -139,7 +139,11 @@ it.each([
 
 it("1.5 rejects a cursor from the asker's own round counter, and shows the start times that break it", async () => {
   const { failure } = await gradeProgram('1.5-cursor-from-own-round')
-  expect(failure?.steps?.[0]).toMatchObject({ at: 0, isContext: true, standsFor: { kind: 'fault' } })
+  expect(failure?.steps?.[0]).toMatchObject({
+    at: 0,
+    isContext: true,
+    text: expect.stringContaining('staggered'),
+  })
 })
 
 it.each([

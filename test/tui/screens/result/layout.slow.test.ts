@@ -36,9 +36,13 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
     const frame = buildViewerFrame(viewer, 'overview', 12)
     const [worst] = frame.marks
     assert(worst)
-    expect(worst.mark).toBe(name === 'overwrites-siblings' ? 'lost' : 'missing')
+    expect(worst).toMatchObject({ label: '"cart"', nodes: ['n1'] })
     expect(findCell(frame, viewer.node, worst.label).status).toBe('wrong')
-    expect(await press('tab')).toMatch(/n1, n2 lack milk|n1 should have "brown bread"/)
+    expect(await press('tab')).toMatch(
+      name === 'overwrites-siblings'
+        ? /Expected for "cart" at n1:.*"brown/s
+        : /Expected for "cart" at n1:.*"milk"/s,
+    )
   },
 )
 
