@@ -98,7 +98,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     await page.getByRole('slider').press('End')
     await expect
       .poll(() => read('.history [aria-current] td'))
-      .toEqual(['old', 'old', 'old', expect.stringContaining('"<b>"')])
+      .toEqual([...Array(3).fill(expect.stringMatching(/^old @106\.23/)), expect.stringContaining('"<b>"')])
     expect(await read('.network .link.cut')).toEqual([])
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')
