@@ -64,5 +64,6 @@ it('shows all four forwards around a triangle', async () => {
     const link = event.kind === 'explained' ? event.event.arrow : event.kind === 'send' && event
     return link ? `${link.from}>${link.to}` : []
   })
-  expect(new Set(links).size).toBe(4)
+  // The origin, n2, sends to both others, which then send to each other.
+  expect(links.sort()).toEqual(['n1>n3', 'n2>n1', 'n2>n3', 'n3>n1'])
 })
