@@ -11,7 +11,7 @@ export function findCrashLocals(call: RecordedCall, calls: CallIndex): LocalValu
   const errorLine = thrown?.line
   if (thrown?.call !== call || errorLine === undefined) return undefined
   const functions = calls.source.listFunctions(call)
-  if (mayContinueAfterThrow(functions) || functions.some(mayRecurse)) return undefined
+  if (mayContinueAfterThrow(functions) || mayRecurse(functions)) return undefined
   // A loop's head or a parameter can throw before the new pass has any values.
   const { statement, locals } = call.final
   const last = calls.source.get(statement)
@@ -29,7 +29,18 @@ function mayContinueAfterThrow(functions: IndexedLine[][]): boolean {
 }
 
 /** After a recursive call returns, the last values are those of the inner call. */
-function mayRecurse([first, ...rest]: IndexedLine[]): boolean {
-  const name = first?.code.match(/([\w$]+)(?: = (?:async )?)?[(<]/)?.[1]
-  return name !== undefined && rest.some(({ words }) => words.includes(name))
+function mayRecurse(functions: IndexedLine[][]): boolean {
+  return functions.some((start) => {
+    const reached = new Set(listCallees(start, functions))
+    for (const code of reached) for (const callee of listCallees(code, functions)) reached.add(callee)
+    return reached.has(start)
+  })
+}
+
+/** The functions whose names appear in the body of `caller`. */
+function listCallees(caller: IndexedLine[], functions: IndexedLine[][]): IndexedLine[][] {
+  return functions.filter(([first]) => {
+    const name = first?.code.match(/([\w$]+)(?: = (?:async )?)?[(<]/)?.[1]
+    return name !== undefined && caller.slice(1).some(({ words }) => words.includes(name))
+  })
 }

@@ -182,7 +182,7 @@ export function buildFailedResult(
   return {
     ...buildResult(check, 'failed', finding.message),
     ...(check.rule !== undefined && { rule: check.rule }),
-    ...describeViolation(check, run, finding),
+    ...getDetails(check, run, finding),
     ...(run.plan.limit && {
       message: [finding.message, ...describeLimit(run.plan, passesWith)].join(' '),
       threshold: { quantity: run.plan.limit.quantity, failsWith: run.plan.limit.amount, passesWith },
@@ -195,6 +195,15 @@ export function buildFailedResult(
     ...(shrunkFrom && { shrunkFrom }),
     replay: runIdForPlan(task, run.trace.plan),
   }
+}
+
+/** A grading reports one violation several times, and describing a budget's takes several passes over its messages. */
+const detailsCache = new WeakMap<Violation, ReturnType<typeof describeViolation>>()
+
+function getDetails(check: Check, run: Run, finding: Violation) {
+  const details = detailsCache.get(finding) ?? describeViolation(check, run, finding)
+  detailsCache.set(finding, details)
+  return details
 }
 
 /**

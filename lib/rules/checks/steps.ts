@@ -210,8 +210,8 @@ function describeRequest({
   if (type === 'vv_write') return `write ${formatValue(key)} = ${formatValue(value)}`
   if (type === 'kv_read' || type === 'vv_read') return `read ${formatValue(key)}`
   if (type !== 'merge') return undefined
-  const parts = Object.entries({ elements: elements ?? add_set, tombstones: remove_set }).flatMap(
-    ([name, values]) => (Array.isArray(values) && values.length > 0 ? `${name} ${formatValue(values)}` : []),
+  const parts = Object.entries({ elements, add_set, remove_set }).flatMap(([name, values]) =>
+    Array.isArray(values) && values.length > 0 ? `${name} ${formatValue(values)}` : [],
   )
   return `merge ${parts.join(' and ') || 'nothing'}`
 }

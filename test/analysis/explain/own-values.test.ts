@@ -56,6 +56,11 @@ describe('a crash', () => {
       'f(1) })\nfunction f(e) {\nif (e) f(0)\nArray(0 - e)\n}\nvoid (() => {',
       [],
     ],
+    [
+      'no values of a mutually recursive call',
+      'f(1) })\nfunction f(e) {\nif (e) g()\nArray(0 - e)\n}\nfunction g() {\nf(0)\n}\nvoid (() => {',
+      [],
+    ],
   ])('shows %s', async (_, snippet, expected) => {
     const { end, call, calls } = await record(inHandler(snippet))
     expect(end.kind).toBe('threw')
