@@ -9,8 +9,8 @@ const repairEveryMs = 1000
  * The push gossip of 2.3, with a tuned fanout and interval.
  *
  * Cost: 25 nodes × 8 peers ÷ 0.11 s is 1,818 messages per second, or about 18
- * per request. Latency: two hops reach most nodes, and a third reaches the
- * rest, so expect between 300 and 465 ms. The median is about 350 ms.
+ * per request. Latency: a node sends 73 messages per second, for which the
+ * lesson estimates a median of 360 ms. The measured one is about 350 ms.
  *
  * This assumes that the set is small enough to send once a second. For a larger
  * one, repair with the digests of task 2.4.

@@ -5,13 +5,13 @@ import { limits } from './checks.ts'
 import { contract } from './scenarios.ts'
 
 const nodes = nodeIds(25)
-const intervalMs = 200
+const fanout = 2
 const writeAt = 300
 const durationMs = 2000
 
-const configuredFanout: ExampleMetric = {
-  heading: 'configured fanout',
-  measure: (run) => String(run.requests('configure')[0]?.request.fanout),
+const configuredInterval: ExampleMetric = {
+  heading: 'configured interval',
+  measure: (run) => format.duration(Number(run.requests('configure')[0]?.request.gossip_interval_ms)),
 }
 
 const messageRate: ExampleMetric = {
@@ -20,7 +20,7 @@ const messageRate: ExampleMetric = {
 }
 
 /** Clients choose the settings, so the table doesn't reveal our defaults. They take turns, to keep the timers out of phase. */
-function planWithFanout(fanout: number) {
+function planWithInterval(intervalMs: number) {
   const body = { type: 'configure', fanout, gossip_interval_ms: intervalMs }
   const configures = nodes.map((node, index) => ({
     at: (index * intervalMs) / nodes.length,
@@ -38,12 +38,12 @@ function planWithFanout(fanout: number) {
 
 export const example: Example = {
   setup:
-    'One value on 25 nodes. Each message takes 100 ms, and a client has configured a fanout of 4 and an interval of 200 ms.',
-  solutionNote: "These aren't its defaults, and they're too slow to pass.",
-  plan: () => planWithFanout(4),
+    'One value on 25 nodes. Each message takes 100 ms, and a client has configured a fanout of 2 and an interval of 25 ms.',
+  solutionNote: "These aren't its defaults.",
+  plan: () => planWithInterval(25),
   table: { stepMs: 100 },
   earlierDesign: 'Push gossip (2.3)',
-  metrics: [configuredFanout, timeToReachAll, messageRate],
+  metrics: [configuredInterval, timeToReachAll, messageRate],
 }
 
 export const problem: Problem = {
@@ -52,7 +52,7 @@ export const problem: Problem = {
   name: `Reaches every node in under ${limits.medianMs} ms`,
   expects: { latency: { maxMs: limits.medianMs } },
   plan: () => {
-    const { topology: _topology, ...plan } = planWithFanout(2)
+    const { topology: _topology, ...plan } = planWithInterval(200)
     return plan
   },
   *evaluate(run) {

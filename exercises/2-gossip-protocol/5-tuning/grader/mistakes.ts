@@ -44,7 +44,7 @@ export const mistakes: Mistake[] = [
     title: 'Too much delay per hop',
     cause:
       'The value waits for a gossip timer or a batch at each hop. That wait adds to 100 ms of network latency per hop.',
-    fix: 'Shorten the wait, or raise the fanout so that values take fewer hops. Both cost messages, so check the budget.',
+    fix: 'Shorten the wait, or raise the fanout so that each peer is picked sooner. Both cost messages, so check the budget.',
     reasons: ['latency-too-high'],
     /** The slowest value waited at a hop. If most peers had been sent it by then, one was skipped rather than delayed. */
     *evidence(run, finding) {

@@ -35,6 +35,11 @@ it("sweeps the program's own settings", async () => {
     const byCost = [1, 2, tied, 5, 6].map((row) => Number(medians[row]))
     expect(byCost).toEqual(byCost.toSorted((a, b) => b - a))
   }
+  // The lesson says that its estimate is good to 10% up to 100 messages per second. The last row sends 160.
+  for (const [row, [fanout, intervalMs]] of settings.slice(0, -1).entries()) {
+    const estimateMs = 250 + 8000 / ((1000 * fanout) / intervalMs)
+    expect(Math.abs(Number(medians[row]) / estimateMs - 1)).toBeLessThan(0.1)
+  }
   // A message holds the last 500 ms of values at any interval. D sends as many messages as E, and twice as many as C.
   const [, , bytesC = 0, bytesD = 0, bytesE = 0] = table.rows.map((row) => Number(row[5]))
   expect(bytesD / bytesE).toBeCloseTo(1, 0)
