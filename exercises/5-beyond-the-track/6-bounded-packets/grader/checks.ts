@@ -18,6 +18,7 @@ import {
   getMessageBytes,
   isOpenAt,
   type Json,
+  type SentMessage,
   type StoreWrite,
 } from '#trace'
 import { explainMissing } from './explain.ts'
@@ -39,6 +40,11 @@ export const idleWindowMs = 20_000
 const maxIdleGrowth = 2
 /** Idle traffic up to this rate always passes, because one message more or less would decide the ratio. */
 const freeIdleBytesPerSecond = 100
+
+/** The most that a node may send to repair one key. The whole store takes 35 to 60 kB, depending on its encoding. */
+const maxRepairBytes = 20_000
+/** Steady traffic may exceed its idle volume by this factor, because timers have jitter and counters gain digits. */
+const steadyTolerance = 1.1
 
 /** How soon a new write must reach a node that is still catching up on a backlog. */
 export const fairWithinMs = 3000
@@ -192,6 +198,64 @@ export function* idlesCheaply(run: Run) {
         `${src} sent ${dest} the largest idle message, ${format.type(body.type)} with ${largestSize}.`,
       ),
     ],
+  })
+}
+
+/**
+ * Limits what each node sends after a partition that hid one write. The run's first quiet interval shows its idle traffic.
+ * Counting continues until the deadline, because a program may go on sending its store after the key has arrived.
+ */
+export function* repairsCheaply(run: Run) {
+  const [idle, ...repairs] = listQuietIntervals(run.plan)
+  if (!idle) return
+  const listSent = (from: string, since: number) =>
+    run.messages({ from, since, before: since + convergeWithinMs })
+  for (const { deadline } of repairs) {
+    const healAt = deadline - convergeWithinMs
+    const winners = listWinners(run, healAt)
+    const write = winners.at(-1)
+    if (write === undefined) continue
+    for (const node of run.nodes) {
+      const messages = omitSteadyTraffic(listSent(node, healAt), listSent(node, idle.deadline))
+      const bytes = sum(messages.map(getMessageBytes))
+      if (bytes <= maxRepairBytes) continue
+      const [lagging] = findMissingWinners(run, idle, convergeWithinMs)
+      if (lagging) {
+        yield skip("the replicas hadn't converged, so more than one key needed repair")
+        return
+      }
+      yield fail({
+        reason: 'repair-too-large',
+        message:
+          `One key out of ${format.number(winners.length)} changed during a partition. ` +
+          `In the ${format.time(convergeWithinMs)} after it healed, ` +
+          `${node} sent ${format.count(bytes, 'byte')}, not counting its steady traffic. ` +
+          `The limit is ${format.count(maxRepairBytes, 'byte')}.`,
+        at: deadline,
+        expected: maxRepairBytes,
+        actual: bytes,
+        counted: { noun: 'message', messages, sizeOf: getMessageBytes },
+        steps: [describeWrite(write)],
+      })
+    }
+  }
+}
+
+/**
+ * Leaves out as many bytes of each message type as an idle period of the same length had. The smallest messages go
+ * first, so if one type carries both digests and entries, the entries remain.
+ */
+function omitSteadyTraffic(messages: SentMessage[], idleMessages: SentMessage[]): SentMessage[] {
+  const getType = ({ event }: SentMessage) => event.body.type
+  const idleByType = groupBy(idleMessages, getType)
+  return [...groupBy(messages, getType)].flatMap(([type, group]) => {
+    let allowance = steadyTolerance * sum((idleByType.get(type) ?? []).map(getMessageBytes))
+    return group
+      .toSorted((a, b) => getMessageBytes(a) - getMessageBytes(b))
+      .filter((message) => {
+        allowance -= getMessageBytes(message)
+        return allowance < 0
+      })
   })
 }
 

@@ -3,7 +3,13 @@ import { findUnreadableStore } from '#stores'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../../shared/checks.ts'
 import { storesOnlyReceivedValues } from '../../../shared/stores.ts'
 import { challenges } from './challenges.ts'
-import { converges, idlesCheaply, spreadsPastBacklog, timestampsFollowClock } from './checks.ts'
+import {
+  converges,
+  idlesCheaply,
+  repairsCheaply,
+  spreadsPastBacklog,
+  timestampsFollowClock,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
@@ -48,6 +54,12 @@ export default defineGrader({
         picture: 'bytes',
       },
     ),
+    check('repair', 'Repairing one key out of 1,000 costs a node at most 20 kB', repairsCheaply, {
+      judges: subjects.all(writesToSpread, subjects.messages),
+      only: ['one-key'],
+      modes: ['traffic', 'no-shrink'],
+      picture: 'bytes',
+    }),
     star(
       'fairness',
       'A node that is catching up on one peer still gets new writes from the others within 3 s',

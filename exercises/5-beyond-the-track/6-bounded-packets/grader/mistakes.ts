@@ -93,7 +93,7 @@ export const mistakes: Mistake[] = [
       }
     },
     isRefutedBy: (run, hasFailed) =>
-      hasFailed && run.events('crash').length === 0 && run.plan.scenario !== 'idle',
+      hasFailed && run.events('crash').length === 0 && !['idle', 'one-key'].includes(run.plan.scenario),
   },
   {
     slug: 'skips-large-entry',

@@ -115,6 +115,31 @@ function planRestarts(rng: Rng, size: number, keyCount: number) {
   ])
 }
 
+/**
+ * A full store is idle, and then each of three partitions hides one overwrite. With more nodes or a slower link, fast
+ * rounds would start the same repair several times, which multiplies the cost of a correct design.
+ */
+function planOneKeyRepairs(rng: Rng) {
+  const nodes = nodeIds(2)
+  // Long enough to lose a push, even if it's batched or repeated for a few rounds.
+  const partitionMs = 10_000
+  const getStart = (index: number) => 100 + maxKeys + 2 * quietMs + index * (partitionMs + quietMs)
+  // A program may scan its store until the digests match. A scan from either end is far from one of these keys, by age
+  // and by name. A scan that resumes where it stopped must go all the way around for the repeated key.
+  const keys = ['k1', 'k999', 'k999']
+  const writes = drawWrites(rng, maxKeys + keys.length, 100, ['n1']).map((write, index) => {
+    const key = keys[index - maxKeys]
+    return key === undefined ? write : { ...write, key, at: getStart(index - maxKeys) + 100 }
+  })
+  const faults = keys.map((_, index) =>
+    partition('n1 alone', getStart(index), getStart(index) + partitionMs, isolateNode(nodes, 'n1')),
+  )
+  const until = getStart(keys.length)
+  return planWrites(writes, { nodes, faults, latency: { kind: 'constant', ms: 1 }, until }, [
+    ...new Set(keys),
+  ])
+}
+
 export const scenarios: Scenario[] = [
   {
     name: 'few-packets',
@@ -192,6 +217,12 @@ export const scenarios: Scenario[] = [
       const writes = [...drawWrites(rng, 5, 100, nodes), ...drawWrites(rng, maxKeys - 5, secondAt, nodes, 6)]
       return planWrites(writes, { nodes, until: secondAt + maxKeys + quietMs + idleWindowMs })
     },
+  },
+  {
+    name: 'one-key',
+    title: 'Two nodes share 1,000 keys; one key changes during each of three partitions.',
+    isHeavy: true,
+    plan: planOneKeyRepairs,
   },
   {
     name: 'busy-writer',

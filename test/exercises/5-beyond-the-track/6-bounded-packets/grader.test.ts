@@ -51,6 +51,30 @@ it("doesn't count a slow repair as idle traffic", async () => {
   expect(Object.fromEntries(outcomes)).toMatchObject({ convergence: 'fails', idle: 'skipped' })
 })
 
+it.each([
+  { design: 'sends its whole store', leafDepth: 0, failures: [['repair', ['repair']]] },
+  { design: 'has only 16 buckets', leafDepth: 1, failures: [] },
+])(
+  'counts the entries, but not the steady digests, of a program that $design',
+  async ({ leafDepth, failures }) => {
+    const task = await loadTask('5.6')
+    const evaluations = await task.gradeMutant(
+      'solution.ts',
+      'leafDepth = 2',
+      `leafDepth = ${leafDepth}`,
+      'one-key',
+    )
+    const countedTypes = evaluations
+      .flatMap(({ findings }) => findings)
+      .flatMap(({ check, finding }) =>
+        finding.kind === 'fails'
+          ? [[check.id, [...new Set(finding.counted?.messages.map(({ event }) => event.body.type))]]]
+          : [],
+      )
+    expect(countedTypes).toEqual(failures)
+  },
+)
+
 it('sets a deadline 30 s after each write or fault that nothing follows for that long', () => {
   const write = (at: number) => ({ at, client: 'c1', node: 'n1', body: { type: 'write' } })
   const intervals = listQuietIntervals({
