@@ -88,12 +88,18 @@ describe("a write during the exchange that follows another node's write", () => 
   })
 })
 
-it.each([50, 200, 450])('5.5 rejects a late total that wins, with rounds of %i ms', async (intervalMs) => {
+it.each([
+  ['overtaken', 50],
+  ['overtaken', 200],
+  ['overtaken', 450],
+  ['slow-network', 4500],
+  ['late-messages', 3000],
+])('5.5 rejects a late total that wins in %s, with rounds of %i ms', async (scenario, intervalMs) => {
   const interval: Edit = ['every(200', `every(${intervalMs}`]
-  // This scenario has only increments, so the larger total is the newer one.
+  // These scenarios have only increments, so the larger total is the newer one.
   const keepNewer: Edit = ['set(src, total)', 'set(src, Math.max(total, totals.get(src) ?? 0))']
-  await expectVerdict('violated', '5.5-last-total-wins', 'overtaken', [interval])
-  await expectVerdict('passed', '5.5-last-total-wins', 'overtaken', [interval, keepNewer])
+  await expectVerdict('violated', '5.5-last-total-wins', scenario, [interval])
+  await expectVerdict('passed', '5.5-last-total-wins', scenario, [interval, keepNewer])
 })
 
 it.each(['mid-exchange', 'overtaken'])('%s accepts an RPC timeout of 50 ms', async (scenario) => {

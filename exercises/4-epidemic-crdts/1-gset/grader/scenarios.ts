@@ -19,6 +19,7 @@ import {
   twoReplicaScenarios,
 } from '#scenarios'
 import type { Body, Value } from '#trace'
+import { lastMergeScenario } from '../../../shared/last-merge.ts'
 import { divergenceGoal, lossyNetwork, messageLossGoal } from '../../../shared/scenarios.ts'
 import {
   addRequest as add,
@@ -151,6 +152,11 @@ export const scenarios: Scenario[] = [
     plan({ nodes, requests: writes.map(({ at, node, value }) => ({ at, node, body: add(value) })) }),
   ),
   staleAckScenario(contract, add),
+  lastMergeScenario(plan, merge([1111, 3333, 4444]), [
+    { merge: merge([5555]) },
+    // This set has the same size, minimum and maximum as the replica's.
+    { merge: merge([1111, 2222, 4444]) },
+  ]),
   ...generatedSetScenarios({
     valueDeadlineMs: convergeWithinMs,
     contract,

@@ -21,6 +21,7 @@ import {
 } from '#scenarios'
 import { findRemovals } from '#sets'
 import { type Body, isAcknowledged, type Value } from '#trace'
+import { lastMergeScenario } from '../../../shared/last-merge.ts'
 import {
   addRequest as add,
   afterDeadline,
@@ -210,6 +211,16 @@ export const scenarios: Scenario[] = [
     },
   },
   staleAckScenario(contract, add),
+  lastMergeScenario(plan, merge([1111, 2222, 3333], [3333]), [
+    { merge: merge([], [1111]) },
+    { merge: merge([1111, 4444, 2222], []) },
+    // A whole state, in which only one tombstone is new.
+    { merge: merge([1111, 2222, 3333], [1111, 3333]) },
+    // A read returns as many elements as before.
+    { merge: merge([4444], [1111]) },
+    // A read returns the same elements as before.
+    { merge: merge([], [4444]), probe: add(4444) },
+  ]),
   ...generatedSetScenarios({
     valueDeadlineMs: convergeWithinMs,
     contract,

@@ -348,7 +348,7 @@ export function* converges(run: Run) {
     const winner = findWinner(settled.writes) as Update
     if (settled.isObserved) yield* findMissingWinners(run, settled, winner)
     else yield checkSettledReads(settled, [winner])
-    yield* findOutdatedTimestamps(settled, winner)
+    yield* findOutdatedTimestamps(run, settled, winner)
   }
 }
 
@@ -380,7 +380,11 @@ function* findMissingWinners(run: Run, { key, deadline, fromId, toId }: SettledK
 }
 
 /** The observer sees only values, so it takes a read to tell the winner from an older entry with the same value. */
-function* findOutdatedTimestamps({ key, writes, reads, deadline }: SettledKey<Update>, winner: Update) {
+function* findOutdatedTimestamps(
+  run: Run,
+  { key, writes, reads, deadline }: SettledKey<Update>,
+  winner: Update,
+) {
   for (const operation of reads) {
     const ts = operation.reply?.body.ts
     const older = writes.find(({ entryId, entry }) => entryId === winner.entryId && entry.ts === ts)
@@ -395,7 +399,12 @@ function* findOutdatedTimestamps({ key, writes, reads, deadline }: SettledKey<Up
       value: winner.entryId,
       expected: winner.entry,
       actual: older.entry,
-      steps: [describeUpdate(older), describeUpdate(winner), step.replied(operation)],
+      steps: [
+        describeUpdate(older),
+        describeUpdate(winner),
+        ...explainSilence(run, winner, operation.node),
+        step.replied(operation),
+      ],
     })
   }
 }
@@ -403,7 +412,7 @@ function* findOutdatedTimestamps({ key, writes, reads, deadline }: SettledKey<Up
 /** Shows the node rejecting the winner, if it did, and otherwise why the winner never arrived. */
 function explainMissingWinner(run: Run, winner: Update, node: string, deadline: number): Step[] {
   // A message that carries a repeated value may be about another update.
-  if (findUpdate(run, winner.entryId) === undefined) return []
+  if (findUpdate(run, winner.entryId) === undefined) return explainSilence(run, winner, node)
   const steps = explainMissingWrite(run, winner, node, deadline)
   const token = findEntryToken(run, winner)
   if (token === undefined) return steps
@@ -413,6 +422,14 @@ function explainMissingWinner(run: Run, winner: Update, node: string, deadline: 
   if (!delivery || first.drops.length > 0 || getStoreHistory(run).everStored(node, winner)) return steps
   const handling = { node, key: winner.key, received: delivery, acknowledged: delivery }
   return explainDeviation(run, handling, winner.entry, winner.entry)
+}
+
+/** Blames the handling of an update that `staleNode` lacks, if the node that accepted it then sent no message at all. */
+function explainSilence(run: Run, { node, received }: Update, staleNode: string): Step[] {
+  const sent = run.messages({ from: node, since: received.at, before: received.at + convergeWithinMs })
+  if (node === staleNode || sent.length > 0) return []
+  const text = `${node} sent nothing to its peers in the next ${format.time(convergeWithinMs)}.`
+  return [step.cause({ ...step.missing(received.at, text, { node }), eventId: received.id })]
 }
 
 function findWinner(updates: Update[]): Update | undefined {

@@ -32,6 +32,7 @@ import {
   twoReplicaScenarios,
 } from '#scenarios'
 import { type Body, type Contract, epochMs, type Json } from '#trace'
+import { lastMergeScenario } from '../../../shared/last-merge.ts'
 import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
 
 export const contract: Contract = {
@@ -220,6 +221,24 @@ function planGenerated(rng: Rng, swarm: Swarm) {
   return planCluster({ nodes, requests, faults: swarm.network.faults, faultFreeAt: endsAt }, observedKeys)
 }
 
+/** y has the highest timestamp throughout, so the store's latest timestamp never reveals a change. */
+const lastMerge = lastMergeScenario(
+  (setup) => planCluster(setup, ['x', 'z']),
+  merge(['x', entry(1111, -3, 'n4')], ['y', entry(2222, 0, 'n3')]).body,
+  [
+    // A newer entry, followed by one that changes nothing.
+    { merge: merge(['x', entry(3333, -2, 'n4')], ['y', entry(2222, 0, 'n3')]).body },
+    // The same value with a higher timestamp.
+    { merge: merge(['x', entry(1111, -2, 'n4')]).body },
+    // A tie that the node ID wins.
+    { merge: merge(['x', entry(3333, -3, 'n6')]).body },
+    // Only the node ID changes. The probe beats the old entry, but not the new one.
+    { merge: merge(['x', entry(1111, -3, 'n6')]).body, probe: merge(['x', entry(3333, -3, 'n5')]).body },
+    // A new key with an old timestamp.
+    { merge: merge(['z', entry(3333, past, 'n5')]).body },
+  ],
+)
+
 export const scenarios: Scenario[] = [
   {
     name: 'script',
@@ -306,6 +325,7 @@ export const scenarios: Scenario[] = [
   ...twoReplicaScenarios('store', ({ nodes, writes, keys }) =>
     planCluster({ nodes, requests: toWriteRequests('write', writes) }, keys),
   ),
+  lastMerge,
   generatedScenario({
     runs: replaceShapes(standardRuns, { large: 'largest', shortBacklog: 'hotItems' }),
     faultModel: {

@@ -48,6 +48,8 @@ export default defineGrader({
       convergesToTotal,
       {
         judges: subjects.all(subjects.writesToSpread('add'), subjects.storedValues),
+        // A single message can use up the deadline in these runs.
+        except: ['slow-network', 'late-messages'],
         deadlineMs: convergeWithinMs,
       },
     ),

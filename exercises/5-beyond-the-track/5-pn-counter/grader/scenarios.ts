@@ -10,6 +10,7 @@ import {
   overtakenScenario,
   partition,
   partitionInHalf,
+  pickInTurn,
   pickRandom,
   type ReplicaWrite,
   type ReplySchemas,
@@ -29,8 +30,12 @@ export const replySchemas: ReplySchemas = {
   read: { type: 'read_ok', fields: { value: 'integer' }, isStrict: true },
 }
 
-/** README.md states this. */
-const maxLatencyMs = 500
+/** README.md states both limits. The convergence deadline applies only to runs that stay within the first. */
+const usualMaxLatencyMs = 500
+const maxLatencyMs = 5000
+
+/** An RPC ignores a reply after its timeout, so each delay is just under a likely timeout. */
+const lateDelaysMs = [150, 450, 950, 1950, 2950, 4950]
 
 const settleMs = convergeWithinMs + 500
 const observe = { request: { type: 'read' }, reply: 'read_ok', field: 'value', keys: ['sum'], isSingle: true }
@@ -79,7 +84,7 @@ export const scenarios: Scenario[] = [
     },
   },
   backlogScenario(planIncrements),
-  overtakenScenario(planIncrements, maxLatencyMs),
+  overtakenScenario(planIncrements, usualMaxLatencyMs),
   midExchangeScenario(planIncrements),
   {
     name: 'many-adds',
@@ -90,6 +95,33 @@ export const scenarios: Scenario[] = [
       const requests = times(1000, (index) => add(200 + index, 'n1', randInt(rng, -999_999, 999_999)))
       const faults = [partition('halves', 100, 1500, partitionInHalf(nodes))]
       return plan({ nodes, requests, faults, readAt: 1500 + settleMs })
+    },
+  },
+  {
+    name: 'slow-network',
+    title: 'Two nodes accept increments. Messages take 5 s for a while, and then newer ones overtake them.',
+    // Rounds that meet the deadline are under 5 s apart, so the first fast round overtakes the last slow one.
+    plan() {
+      const nodes = nodeIds(2)
+      // Long enough for a round to start, and for its exchange to reach a third step.
+      const to = 1000 + 3 * maxLatencyMs
+      const requests = times(20, (index) => add(500 + 1000 * index, `n${1 + (index % 2)}`, 1))
+      const latency = { kind: 'constant', ms: maxLatencyMs } as const
+      return plan({ nodes, requests, faults: [{ kind: 'latency', from: 1000, to, latency }] })
+    },
+  },
+  {
+    name: 'late-messages',
+    title: 'Two nodes; one accepts increments, and a few of its messages take up to 5 s.',
+    seeds: lateDelaysMs.length,
+    // If every message is slow, an exchange of RPCs times out at its first step. Delaying single messages reaches the rest.
+    plan(_, run) {
+      const delayMs = pickInTurn(run.index, lateDelaysMs)
+      const requests = times(28, (index) => add(50 + index * Math.round(delayMs / 3), 'n1', 1))
+      // The gaps grow, so that the delay doesn't always hit the same step of an exchange.
+      const late = [3, 6, 10, 15, 21, 28, 36].map((count) => [`n1>n2#${count}`, [delayMs]])
+      // A node that started early would send those messages before the first add.
+      return plan({ nodes: nodeIds(2), requests, deliveryDelays: Object.fromEntries(late), startSpreadMs: 0 })
     },
   },
   generatedScenario({

@@ -54,9 +54,9 @@ function groupValuesByKey({ operations }: Plan): Map<string, string[]> {
 }
 
 describe('scenarios', () => {
-  it('never reuse a value for a key when replicas can communicate, except in generated runs', () => {
+  it('never reuse a value for a key when replicas can communicate, except in runs that test repeated values', () => {
     const clusters = grader.scenarios.filter(
-      ({ name }) => ![...isolatedScenarios, 'generated'].includes(name),
+      ({ name }) => ![...isolatedScenarios, 'generated', 'last-merge'].includes(name),
     )
     for (const { name } of clusters) {
       for (let seed = 1; seed <= 40; seed++) {
