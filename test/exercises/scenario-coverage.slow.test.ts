@@ -12,6 +12,7 @@ it.each([
   ['2.3', 'gossips its last 50 values', 'isolated', 'solution.ts', 'messages = [...seen]', 'messages = [...seen].slice(-50)'],
   ['3.3', 'announces its last 100 IDs', 'backlog', 'variants/stars.ts', "'i_have', ids }", "'i_have', ids: ids.slice(-100) }"],
   ['3.4', 'accepts 100 values from peers', 'replaced-list', 'solution.ts', 'of messages) seen.add(value)', 'of messages) if (seen.size < 100) seen.add(value)'],
+  ['3.4', 'extends its blocklist unless the new one is empty', 'shortened-list', 'solution.ts', 'Set(body.blocked)', 'Set(body.blocked.length > 0 ? [...blocked, ...body.blocked] : [])'],
   ['4.1', 'sends only its 50 newest elements', 'backlog', 'solution.ts', "'merge', elements: [...elements]", "'merge', elements: [...elements].slice(-50)"],
   ['4.1', 'stops gossiping after 20 s', 'backlog', 'solution.ts', 'for (const peer', 'if (performance.now() < 20_000) for (const peer'],
   ['4.2', 'sends only its 50 newest tombstones', 'backlog', 'solution.ts', '[...tombstones]', '[...tombstones].slice(-50)'],

@@ -61,8 +61,9 @@ export default defineGrader({
       limitsPartitionTraffic,
       {
         judges: quietPartitions,
-        // Between back-to-back partitions, a node may send a burst to catch up.
-        except: ['generated'],
+        // Between back-to-back partitions, a node may send a burst to catch up. In a one-way partition, it
+        // may have to reply to every retry.
+        except: ['generated', 'one-way'],
       },
     ),
   ],

@@ -13,9 +13,12 @@ import {
   nodeIds,
   partition,
   partitionBetween,
+  partitionOneWay,
+  pickInTurn,
   pickRandom,
   type Rng,
   randInt,
+  randomBroadcasts,
   randomDistinctValues,
   readRequest,
   ringTopology,
@@ -217,6 +220,42 @@ export const scenarios: Scenario[] = [
       })
     },
   }),
+  {
+    // The writer keeps hearing from its neighbor, which doesn't show that its own messages arrive.
+    name: 'one-way',
+    title: 'Two nodes. For 10 s, one can receive from the other but not send to it, and it accepts a write.',
+    seeds: 2,
+    plan(rng, run) {
+      const writer = pickInTurn(run.index, nodeIds(2))
+      const others = nodeIds(2).filter((node) => node !== writer)
+      const { from, to } = drawInterval(rng)
+      return plan({
+        topology: lineTopology(2),
+        requests: randomBroadcasts(rng, [writer], { count: 1, from: from + 100, everyMs: 0 }),
+        faults: [partition('one way', from, to, partitionOneWay([writer], others))],
+        readAt: to + finalReadsMs,
+        lingerMs: 1100,
+      })
+    },
+  },
+  {
+    // A second path or a later write would hide a repair that is sent only once. Here, each of 22 leaves has neither,
+    // and loses both the flood and the first repair with probability 1/4.
+    name: 'lost-repair',
+    title: 'Three hubs with 22 leaves. One value spreads while half of the messages are lost for 10 s.',
+    seeds: 2,
+    plan(rng) {
+      const faultFreeAt = 10_100
+      return plan({
+        topology: twoLevelTopology(25),
+        requests: randomBroadcasts(rng, ['n1'], { count: 1, from: 200, everyMs: 0 }),
+        faults: [{ kind: 'loss', from: 100, to: faultFreeAt, probability: 0.5 }],
+        faultFreeAt,
+        readAt: faultFreeAt + finalReadsMs,
+        lingerMs: 1100,
+      })
+    },
+  },
 ]
 
 /** A grading also has a run named `limit-<quantity>` for each of task.json's `limits`, except `nodes`, which `lossy-grid` reaches. */

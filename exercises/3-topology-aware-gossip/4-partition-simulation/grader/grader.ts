@@ -49,11 +49,11 @@ export default defineGrader({
     }),
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {
       judges: valuesDueIn('group'),
-      only: ['two-groups', 'moving-partition', 'two-pairs', 'generated'],
+      only: ['two-groups', 'moving-partition', 'two-pairs', 'shortened-list', 'generated'],
     }),
     check('convergence', 'Converges within 3 s of healing', clusterConverges, {
       judges: valuesDueIn('cluster'),
-      except: ['moving-partition', 'two-pairs', 'generated-large'],
+      except: ['moving-partition', 'two-pairs', 'shortened-list', 'generated-large'],
       deadlineMs: 3000,
     }),
     readsOnlyWrittenValues(workload),

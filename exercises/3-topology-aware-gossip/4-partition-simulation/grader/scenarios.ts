@@ -201,6 +201,23 @@ export const scenarios: Scenario[] = [
     faultsAreRequests: true,
     workload: (rng, swarm) => planBlocks(rng, swarm, { isMutual: false, settleMs: 200 }),
   }),
+  {
+    // n2 is never told about n1's block or its end. No later write prompts it to resend, and n3 can't relay.
+    name: 'shortened-list',
+    title: 'Three nodes, with n3 cut off. n1 also blocks n2 and misses its write. Then n1 blocks only n3.',
+    plan(rng) {
+      const [value = 0] = randomDistinctValues(rng, 1)
+      const unblockAt = 3000
+      const requests = [
+        partitionRequest(100, 'n1', ['n2', 'n3']),
+        partitionRequest(100, 'n2', ['n3']),
+        partitionRequest(100, 'n3', ['n1', 'n2']),
+        broadcastRequest(300, 'n2', value),
+        partitionRequest(unblockAt, 'n1', ['n3']),
+      ]
+      return planMesh(3, requests, { readAt: unblockAt + convergeWithinMs + 200 })
+    },
+  },
 ]
 
 function planBlocks(rng: Rng, swarm: Swarm, { isMutual, settleMs }: { isMutual: boolean; settleMs: number }) {
