@@ -87,6 +87,7 @@ export {
   rectangularGridTopology,
   ringTopology,
   starTopology,
+  treeTopology,
 } from '../../rules/scenarios/topologies.ts'
 export {
   observeVersions,

@@ -25,6 +25,7 @@ import {
   type Scenario,
   standardRuns,
   toShuffled,
+  treeTopology,
 } from '#scenarios'
 import type { Topology } from '#trace'
 import { toBroadcastSetup } from '../../../shared/generated-broadcasts.ts'
@@ -239,15 +240,15 @@ export const scenarios: Scenario[] = [
     },
   },
   {
-    // A second path or a later write would hide a repair that is sent only once. Here, each of 22 leaves has neither,
-    // and loses both the flood and the first repair with probability 1/4.
+    // A second path or a later write would hide a repair that is sent only once. Here, each of 24 links has neither,
+    // and loses both the flood and the first repair with probability 1/4. A hub would be unfair to random gossip.
     name: 'lost-repair',
-    title: 'Three hubs with 22 leaves. One value spreads while half of the messages are lost for 10 s.',
+    title: 'A binary tree of 25 nodes. One value spreads while half of the messages are lost for 10 s.',
     seeds: 2,
     plan(rng) {
       const faultFreeAt = 10_100
       return plan({
-        topology: twoLevelTopology(25),
+        topology: treeTopology(25, 2),
         requests: randomBroadcasts(rng, ['n1'], { count: 1, from: 200, everyMs: 0 }),
         faults: [{ kind: 'loss', from: 100, to: faultFreeAt, probability: 0.5 }],
         faultFreeAt,
