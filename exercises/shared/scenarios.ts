@@ -3,6 +3,7 @@ import {
   type ClientRequest,
   type CoverageGoal,
   evenlySpacedTimes,
+  lookalikeSetsScenario,
   midExchangeScenario,
   nodeIds,
   type PlanSetup,
@@ -79,6 +80,16 @@ export const midExchangeBroadcasts = (buildPlan: (setup: PlanSetup) => ReturnTyp
   midExchangeScenario(({ nodes, writes }) => {
     const requests = writes.map(({ at, node, value }) => broadcastRequest(at, node, value))
     return buildPlan({ nodes, requests, settleMs: 5100, lingerMs: 1100 })
+  })
+
+/** `lookalikeSetsScenario` for a broadcast task that must converge within `deadlineMs` of a heal. */
+export const lookalikeBroadcasts = (
+  deadlineMs: number,
+  buildPlan: (setup: PlanSetup) => ReturnType<Scenario['plan']>,
+) =>
+  lookalikeSetsScenario(({ nodes, writes, lastAt }) => {
+    const requests = writes.map(({ at, node, value }) => broadcastRequest(at, node, value))
+    return buildPlan({ nodes, requests, readAt: lastAt + deadlineMs + 200, lingerMs: 1100 })
   })
 
 export const lossyNetwork = { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 }

@@ -15,7 +15,10 @@ export {
   checkAckedValuesAfterHeal,
   checkConvergenceAfterHeal,
 } from '../../rules/checks/values/convergence-after-heal.ts'
-export { checkConvergenceDeadline } from '../../rules/checks/values/convergence-deadline.ts'
+export {
+  checkConvergenceBeforePartition,
+  checkConvergenceDeadline,
+} from '../../rules/checks/values/convergence-deadline.ts'
 export { customEncodingNote, usesCustomEncoding } from '../../rules/checks/values/encoded-values.ts'
 export { checkMergeLaws, type MergeLawsSpec } from '../../rules/checks/values/merge-laws.ts'
 export {

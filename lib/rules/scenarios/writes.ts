@@ -1,7 +1,7 @@
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
 import { scaleCaps } from './generated.ts'
-import { partition, partitionBetween } from './partitions.ts'
+import { isolateNode, partition } from './partitions.ts'
 import { evenlySpacedTimes } from './periodic.ts'
 import type { ScenarioRun } from './run-seeds.ts'
 import { pickInTurn, times } from './sampling.ts'
@@ -108,7 +108,7 @@ export const overtakenScenario = (buildPlan: BuildPlan, delayMs = longestDelayMs
 })
 
 /**
- * Partitions the two nodes while they accept the writes, so that only repair, and no eager push, can deliver them.
+ * Cuts n1 off while the nodes accept the writes, so that only repair, and no eager push, can deliver them.
  * `delayMs` postpones the heal, the final reads and the end of the run.
  */
 function planPartitionedWrites(draft: PlanDraft, from: number, lastAt: number, delayMs = 0): PlanDraft {
@@ -117,34 +117,64 @@ function planPartitionedWrites(draft: PlanDraft, from: number, lastAt: number, d
     operations: draft.operations.map((request) =>
       request.at > lastAt ? { ...request, at: request.at + delayMs } : request,
     ),
-    faults: [partition('n1-n2', from, lastAt + delayMs + 10, partitionBetween(['n1'], ['n2']))],
+    faults: [partition('n1-n2', from, lastAt + delayMs + 10, isolateNode(draft.nodes, 'n1'))],
     until: draft.until + delayMs,
   }
 }
 
 /** n1's and n2's values, which a careless digest or comparison can't tell apart. */
+type LookalikePair = [Value[], Value[]]
+
+/** Plain numbers come first, so that a report blames unusual values only if the bug needs them. */
 // biome-ignore format: one pair per line
-const lookalikes: [Value[], Value[]][] = [
+const setLookalikes: LookalikePair[] = [
+  [[4, 7], [5, 6]], // The same size, sum and XOR.
+  // Also the same minimum, maximum, sum of squares and low byte, which may choose a bucket.
+  [[1024, 2048, 2816, 3328, 3584, 4096], [1024, 2304, 2560, 3072, 3840, 4096]],
+  [[1, 234], [12, 34]], // Equal when concatenated, whether sorted as numbers or as strings.
   [[1], ['1']], // Equal as strings.
   [[0], ['']], // Falsy, and loosely equal.
   [[0], []], // The same sum.
   [[''], []], // Equal when joined.
-  [[4, 7], [5, 6]], // The same size, sum and XOR.
   [['a', 'b,c'], ['a,b', 'c']], // Equal when joined with commas.
-  [[1, 23], [12, 3]], // Equal when concatenated.
+]
+
+/** A store compares one value per key. */
+// biome-ignore format: one pair per line
+const storeLookalikes: LookalikePair[] = [
+  [[7777, 7777], []], // Equal entries under two keys cancel in a digest that leaves out the keys.
+  [[1], ['1']],
+  [[0], ['']],
 ]
 
 /** Each pair gets its own run, because any other difference would make the nodes exchange their whole state. */
-const lookalikeScenario = (buildPlan: BuildPlan, pairs: typeof lookalikes) => ({
+const listLookalikeWrites = (pairs: LookalikePair[], run: ScenarioRun, at: number): ReplicaWrite[] =>
+  pickInTurn(run.index, pairs).flatMap((values, side) =>
+    values.map((value, index) => ({ at, node: `n${side + 1}`, key: index === 0 ? 'x' : 'y', value })),
+  )
+
+/**
+ * Exposes a weak digest, whatever message carries it. The partition starts after a slow program's first round, which may
+ * send everything. It outlasts batches and a few rounds of resending recent values, so only a comparison can repair the sets.
+ */
+export const lookalikeSetsScenario = (buildPlan: BuildPlan) => ({
+  name: 'lookalikes',
+  title: 'During a 10 s partition, its two sides get sets that look alike, such as {4, 7} and {5, 6}.',
+  seeds: setLookalikes.length,
+  plan(_: unknown, run: ScenarioRun) {
+    const at = 3500
+    const draft = planWrites(buildPlan, listLookalikeWrites(setLookalikes, run, at))
+    return planPartitionedWrites(draft, 3300, at, 10_000)
+  },
+})
+
+const lookalikeStoresScenario = (buildPlan: BuildPlan) => ({
   name: 'lookalikes',
   title: 'Two partitioned replicas accept values that look alike, such as 1 and "1".',
-  seeds: pairs.length,
+  seeds: storeLookalikes.length,
   plan(_: unknown, run: ScenarioRun) {
     const at = 110
-    const writes = pickInTurn(run.index, pairs).flatMap((values, side) =>
-      values.map((value, index) => ({ at, node: `n${side + 1}`, key: index === 0 ? 'x' : 'y', value })),
-    )
-    return planPartitionedWrites(planWrites(buildPlan, writes), 0, at)
+    return planPartitionedWrites(planWrites(buildPlan, listLookalikeWrites(storeLookalikes, run, at)), 0, at)
   },
 })
 
@@ -173,9 +203,6 @@ export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = 
   },
 })
 
-/** A store compares one value per key. Equal entries under two keys cancel in a digest that leaves out the keys. */
-const storeLookalikes: typeof lookalikes = [[[7777, 7777], []], ...lookalikes.slice(0, 2)]
-
 /**
  * For every replicated data type: writes that race with an exchange, late messages, values that look alike, and a backlog.
  * Turn `reorders` off if the task doesn't say that its network reorders messages.
@@ -186,7 +213,7 @@ export const twoReplicaScenarios = (
   { reorders = true } = {},
 ) => [
   inFlightScenario(buildPlan),
-  lookalikeScenario(buildPlan, kind === 'set' ? lookalikes : storeLookalikes),
+  kind === 'set' ? lookalikeSetsScenario(buildPlan) : lookalikeStoresScenario(buildPlan),
   backlogScenario(buildPlan, { withRemoves: kind === 'set' }),
   ...(reorders ? [overtakenScenario(buildPlan)] : []),
   midExchangeScenario(buildPlan),

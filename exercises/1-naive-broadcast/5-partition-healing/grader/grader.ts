@@ -53,7 +53,12 @@ export default defineGrader({
       'retry-rate',
       'Repeats a value or message at most 20 times per second on a blocked link',
       limitsRetryRate,
-      { judges: blockedForwards, modes: ['traffic', 'partial-runs', 'searches-messages'] },
+      {
+        judges: blockedForwards,
+        // A value such as 1 can't be told from a sequence number.
+        except: ['lookalikes'],
+        modes: ['traffic', 'partial-runs', 'searches-messages'],
+      },
     ),
     star(
       'partition-traffic',

@@ -25,7 +25,7 @@ import {
 } from '#scenarios'
 import type { Topology } from '#trace'
 import { toBroadcastSetup } from '../../../shared/generated-broadcasts.ts'
-import { midExchangeBroadcasts } from '../../../shared/scenarios.ts'
+import { lookalikeBroadcasts, midExchangeBroadcasts } from '../../../shared/scenarios.ts'
 import { healWithinMs } from './checks.ts'
 
 const plan = definePlans(broadcastDefaults)
@@ -181,6 +181,7 @@ export const scenarios: Scenario[] = [
       return draft
     },
   },
+  lookalikeBroadcasts(healWithinMs, (setup) => plan({ ...setup, topology: fullMeshTopology(2) })),
   midExchangeBroadcasts((setup) => plan({ ...setup, topology: fullMeshTopology(2) })),
   // No path is longer than four hops, so a program that retries once a second converges 4.04 s after the last fault.
   generatedScenario({

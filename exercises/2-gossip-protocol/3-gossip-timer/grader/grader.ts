@@ -57,7 +57,7 @@ export default defineGrader({
     ),
     check('convergence', convergence, converges, {
       judges: subjects.writesToSpread('broadcast'),
-      only: ['lossy-2', 'lossy-25', 'isolated', 'mid-exchange', 'generated'],
+      only: ['lossy-2', 'lossy-25', 'isolated', 'lookalikes', 'mid-exchange', 'generated'],
       deadlineMs,
     }),
     check('convergence', convergence, othersConverge, {

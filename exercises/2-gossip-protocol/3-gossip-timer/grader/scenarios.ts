@@ -24,7 +24,12 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { messageLossGoal, midExchangeBroadcasts, secondRestartScenario } from '../../../shared/scenarios.ts'
+import {
+  lookalikeBroadcasts,
+  messageLossGoal,
+  midExchangeBroadcasts,
+  secondRestartScenario,
+} from '../../../shared/scenarios.ts'
 import { listEdgeFanouts } from '../../../shared/settings.ts'
 import { deadlineMs, pullDeadlineMs } from './checks.ts'
 
@@ -130,6 +135,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  lookalikeBroadcasts(deadlineMs, plan),
   midExchangeBroadcasts(plan),
   generatedScenario({
     runs: [...basicRuns, 'lossy', 'dense'],

@@ -1,5 +1,10 @@
 import { check, defineGrader, type Run, star, subjects } from '#checks'
-import { checkConvergenceAfterHeal, checkConvergenceDeadline, broadcastWorkload as workload } from '#sets'
+import {
+  checkConvergenceAfterHeal,
+  checkConvergenceBeforePartition,
+  checkConvergenceDeadline,
+  broadcastWorkload as workload,
+} from '#sets'
 import {
   readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
@@ -28,6 +33,7 @@ const pushPull = 'An exchange repairs both nodes, not just one'
 const convergence = 'Converges within 5 s of a write, a partition healing or a restart'
 const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs)
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlineMs)
+const convergesBeforePartition = (run: Run) => checkConvergenceBeforePartition(run, workload, deadlineMs)
 
 /** Anti-entropy. In an exchange, two nodes compare digests of their sets and repair any difference. */
 export default defineGrader({
@@ -65,6 +71,11 @@ export default defineGrader({
     check('convergence', convergence, converges, {
       judges: subjects.writesToSpread('broadcast'),
       except: ['digests', ...restarts],
+      deadlineMs,
+    }),
+    check('convergence', convergence, convergesBeforePartition, {
+      judges: subjects.writesToSpread('broadcast'),
+      only: ['small-difference'],
       deadlineMs,
     }),
     check('convergence', convergence, catchesUp, {

@@ -32,7 +32,12 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { divergenceGoal, midExchangeBroadcasts, secondRestartScenario } from '../../../shared/scenarios.ts'
+import {
+  divergenceGoal,
+  lookalikeBroadcasts,
+  midExchangeBroadcasts,
+  secondRestartScenario,
+} from '../../../shared/scenarios.ts'
 import { deadlineMs, idle } from './checks.ts'
 
 const { topology: _request, ...baseContract } = broadcastContract
@@ -225,6 +230,7 @@ export const scenarios: Scenario[] = [
     },
   },
   secondRestartScenario(deadlineMs, plan, { endsUnderLoad: true }),
+  lookalikeBroadcasts(deadlineMs, plan),
   {
     name: 'large-set',
     title: 'Ten nodes share 2,000 values. Much later, five of them receive three more.',

@@ -32,7 +32,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { midExchangeBroadcasts } from '../../../shared/scenarios.ts'
+import { lookalikeBroadcasts, midExchangeBroadcasts } from '../../../shared/scenarios.ts'
 import { listEdgeFanouts } from '../../../shared/settings.ts'
 import { healWithinMs } from './checks.ts'
 
@@ -187,6 +187,9 @@ export const scenarios: Scenario[] = [
       return { ...planLoad(rng, { from: 100, to: 10_100 }, 3000), faults: [halves] }
     },
   },
+  lookalikeBroadcasts(healWithinMs, (setup) =>
+    plan({ ...setup, nodes: nodeIds(3), topology: fullMeshTopology(3) }),
+  ),
   midExchangeBroadcasts((setup) => plan({ ...setup, nodes: nodeIds(3), topology: fullMeshTopology(3) })),
   generatedScenario({
     faultModel: {

@@ -28,6 +28,7 @@ import {
 import type { Fault, Topology } from '#trace'
 import { toBroadcastSetup } from '../../../shared/generated-broadcasts.ts'
 import { routeRepeatsToOrigin } from '../../../shared/repeated-values.ts'
+import { lookalikeBroadcasts } from '../../../shared/scenarios.ts'
 import { hopMs, repairMs, warmUpEndsAt } from './checks.ts'
 
 /** When clients start. */
@@ -291,6 +292,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  lookalikeBroadcasts(repairMs, (setup) => plan({ ...setup, topology: lineTopology(2) })),
   generatedScenario({ runs: [...basicRuns, 'lossy'], faultModel: network, workload: planAroundFaults }),
   // Most nodes survive, because random gossip is slow to find the only other survivor of a small cluster.
   generatedScenario({

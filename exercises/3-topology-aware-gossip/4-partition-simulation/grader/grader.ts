@@ -45,6 +45,8 @@ export default defineGrader({
     }),
     check('blocks-inbound', 'Discards every message from a blocked peer, even a reply', blocksInbound, {
       judges: blockedArrivals,
+      // A value such as 1 can't be told from a sequence number.
+      except: ['lookalikes'],
       modes: ['exact-timing', 'partial-runs', 'searches-messages'],
     }),
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {

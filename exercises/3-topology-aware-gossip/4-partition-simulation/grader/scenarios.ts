@@ -21,8 +21,9 @@ import {
   type Swarm,
   toShuffled,
 } from '#scenarios'
+import type { Fault, PlanDraft } from '#trace'
 import { toBroadcastSetup } from '../../../shared/generated-broadcasts.ts'
-import { midExchangeBroadcasts } from '../../../shared/scenarios.ts'
+import { lookalikeBroadcasts, midExchangeBroadcasts } from '../../../shared/scenarios.ts'
 import { contract, convergeWithinMs } from './checks.ts'
 
 const nodes = nodeIds(5)
@@ -42,6 +43,25 @@ export const healRequest = (at: number, node: string): ClientRequest => ({ at, n
 const jitter = (rng: Rng) => randInt(rng, 0, 30)
 
 const latency = { kind: 'uniform', min: 5, max: 120 } as const
+
+/** Tells each node to block all its peers for the length of each partition. */
+function toIsolationCommands(nodes: string[], faults: Fault[]): ClientRequest[] {
+  const partitions = faults.filter((fault) => fault.kind === 'partition')
+  return partitions.flatMap(({ from, to }) =>
+    nodes.flatMap((node) => {
+      const peers = nodes.filter((other) => other !== node)
+      return [partitionRequest(from, node, peers), healRequest(to, node)]
+    }),
+  )
+}
+
+/** This task's network has no faults, so blocklists stand in for the partitions of a two-node plan. */
+function replacePartitions({ nodes, operations, faults }: PlanDraft): PlanDraft {
+  const requests = operations.map(({ at, node, body }) => ({ at, node, body }))
+  return planMesh(nodes.length, [...requests, ...toIsolationCommands(nodes, faults)])
+}
+
+const lookalikes = lookalikeBroadcasts(convergeWithinMs, plan)
 
 export const scenarios: Scenario[] = [
   {
@@ -169,6 +189,7 @@ export const scenarios: Scenario[] = [
       return planMesh(4, requests, { readAt: 500 + convergeWithinMs })
     },
   },
+  { ...lookalikes, plan: (rng, run) => replacePartitions(lookalikes.plan(rng, run)) },
   midExchangeBroadcasts((setup) => plan({ ...setup, topology: fullMeshTopology(2) })),
   // With more than five nodes, gossip with one random peer per round would sometimes miss the 3 s deadlines.
   generatedScenario({
@@ -241,18 +262,7 @@ export const limitRuns = createLimitRuns({
   hasPartitions: true,
   plan: (script) => {
     const { nodes, faults, quietAt } = script
-    const commands = faults.flatMap((fault) =>
-      fault.kind === 'partition'
-        ? nodes.flatMap((node) => [
-            partitionRequest(
-              fault.from,
-              node,
-              nodes.filter((other) => other !== node),
-            ),
-            healRequest(fault.to, node),
-          ])
-        : [],
-    )
+    const commands = toIsolationCommands(nodes, faults)
     return planMesh(nodes.length, [...commands, ...toBroadcastSetup(script).requests], {
       readAt: quietAt + convergeWithinMs + 200,
     })

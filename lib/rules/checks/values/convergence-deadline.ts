@@ -46,6 +46,18 @@ export function checkConvergenceDeadline(
   return holds
 }
 
+/** Judges a pause of `withinMs` just before the first partition, which can't excuse a repair that was already overdue. */
+export function checkConvergenceBeforePartition(run: Run, workload: SetWorkload, withinMs: number): Finding {
+  const until = Math.min(...run.partitions.map(({ from }) => from))
+  const pauses = findSettledIntervals(run, run.requests(workload.writeType), withinMs)
+  if (!pauses.some((pause) => pause.until === until)) return holds
+  return checkPart(run, workload, withinMs, {
+    until,
+    judged: run.liveNodes,
+    restartTimes: findLastRestartTimes(run, until),
+  })
+}
+
 /** The restarts after which the node stayed up until its deadline. Recent values may not have reached its peers yet. */
 function findRecoveries(run: Run, withinMs: number): RunPart[] {
   const crashes = run.events('crash')
