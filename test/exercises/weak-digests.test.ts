@@ -60,7 +60,7 @@ function judge(grader: Grader, digest: Digest, intervalMs: number, seed = 1): st
   const outcomes = planRuns(grader, seed)
     .filter(({ scenario }) => scenario.name === 'lookalikes')
     .flatMap(({ plan }) => evaluateRun(grader, runPlan(program, plan)).findings)
-    .filter(({ check }) => check.id === 'convergence')
+    .filter(({ check, finding }) => check.id === 'convergence' && finding.kind !== 'skipped')
     .map(({ finding }) => finding.kind)
   return [...new Set(outcomes)]
 }

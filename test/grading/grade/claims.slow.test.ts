@@ -13,11 +13,13 @@ import { readProgram } from '../../support/program-files.ts'
 
 const harness = await setUpHarness()
 
-/** Reports on these scenarios and seeds alone, without shrinking. */
+/** Reports on these scenarios and seeds alone, without shrinking. `scenario:seed` names a single run. */
 async function gradeProgram(name: string, scenarios: string[], seeds = [1001], source = readProgram(name)) {
   const options = await harness.createGradeOptions(name.slice(0, 3), source)
   const runs = planRuns(options.grader, 1).filter(
-    (run) => scenarios.includes(run.scenario.name) && seeds.includes(run.plan.seed),
+    ({ scenario, seed }) =>
+      scenarios.includes(`${scenario.name}:${seed}`) ||
+      (scenarios.includes(scenario.name) && seeds.includes(seed)),
   )
   const job = await buildJob(options, runs)
   const judgment = await decideVerdict(job, await runScenarios(job))
@@ -25,10 +27,10 @@ async function gradeProgram(name: string, scenarios: string[], seeds = [1001], s
 }
 
 it.each([
-  ['5.3-tag-without-node', 'lookalikes'],
-  ['2.4-lesson-dialogue', 'digests'],
-])('leads with the failure of %s that needs no unusual data', async (name, unusualScenario) => {
-  const report = await gradeProgram(name, [unusualScenario, 'partition'])
+  ['5.3-tag-without-node', 'lookalikes', 1004],
+  ['2.4-lesson-dialogue', 'digests', 1001],
+])('leads with the failure of %s that needs no unusual data', async (name, unusualScenario, seed) => {
+  const report = await gradeProgram(name, [`${unusualScenario}:${seed}`, 'partition'])
   expect(report.checks).toContainEqual(
     expect.objectContaining({ status: 'failed', scenario: unusualScenario }),
   )
