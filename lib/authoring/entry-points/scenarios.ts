@@ -98,6 +98,7 @@ export {
 } from '../../rules/scenarios/versions.ts'
 export {
   backlogScenario,
+  lookalikeSetsScenario,
   midExchangeScenario,
   overtakenScenario,
   type ReplicaWrite,
