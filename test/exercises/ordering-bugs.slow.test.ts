@@ -57,6 +57,30 @@ describe.each([
   })
 })
 
+describe('a last write whose message is lost', () => {
+  const every = (intervalMs: number): Edit => ['every(200', `every(${intervalMs}`]
+
+  it.each([50, 2000])('must be sent again, with rounds of %i ms', async (intervalMs) => {
+    const name = '4.3-pings-then-sends-once'
+    await expectVerdict('violated', name, 'lost-message', [every(intervalMs)])
+    await expectVerdict('passed', name, 'lost-message', [every(intervalMs), ['node.send', 'await node.rpc']])
+  })
+
+  it.each([
+    ['4.3', 50],
+    ['5.6', 500],
+  ])("isn't confirmed by an earlier ack in %s, with rounds of %i ms", async (task, intervalMs) => {
+    const name = '4.3-ack-confirms-last-send'
+    const fix: Edit = ['sent.get(src) ?? 0', 'ack.count']
+    await expectVerdict('violated', name, 'late-ack', [every(intervalMs)], task)
+    await expectVerdict('passed', name, 'late-ack', [every(intervalMs), fix], task)
+  })
+
+  it('gets another 5 s in 5.5', async () => {
+    await expectVerdict('passed', '5.5-last-total-wins', 'lost-message', [every(4900)])
+  })
+})
+
 describe("a write during the exchange that follows another node's write", () => {
   const name = '1.3-size-after-await'
   const fix: Edit = ['set(t, seen.size)', 'set(t, values.length + reply.values.length)']

@@ -97,6 +97,7 @@ export {
 } from '../../rules/scenarios/versions.ts'
 export {
   backlogScenario,
+  lostMessageScenario,
   midExchangeScenario,
   overtakenScenario,
   type ReplicaWrite,

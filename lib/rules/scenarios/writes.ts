@@ -3,6 +3,7 @@ import type { PlanDraft } from '../../simulator/trace/plan.ts'
 import { scaleCaps } from './generated.ts'
 import { partition, partitionBetween } from './partitions.ts'
 import { evenlySpacedTimes } from './periodic.ts'
+import { convergeWithinMs } from './replicas.ts'
 import type { ScenarioRun } from './run-seeds.ts'
 import { pickInTurn, times } from './sampling.ts'
 
@@ -80,6 +81,32 @@ export const midExchangeScenario = (buildPlan: BuildPlan) => ({
       return trial ? { ...request, early: trial.early } : request
     })
     return { ...draft, operations, caps: scaleCaps(draft) }
+  },
+})
+
+/**
+ * Exposes a step of an exchange that is never retried. Random loss rarely does, because a later write or a third node makes
+ * the repair. The first run loses n1's first message, the second run its second, and so on. If the task's deadline starts
+ * when loss stops, set `lossEndsAt` to the length of that deadline, so that a slow program gets its second round.
+ */
+export const lostMessageScenario = (buildPlan: BuildPlan, lossEndsAt = 0) => ({
+  name: 'lost-message',
+  title: 'Two replicas; one accepts a single update, and one of its messages is lost.',
+  seeds: 4,
+  plan(_: unknown, run: ScenarioRun): PlanDraft {
+    const at = 40
+    const draft = planWrites(buildPlan, [{ at, node: 'n1', key: 'x', value: 76_001 }])
+    return {
+      ...draft,
+      operations: draft.operations.map((request) =>
+        request.at > at ? { ...request, at: request.at + lossEndsAt } : request,
+      ),
+      until: draft.until + lossEndsAt,
+      faultFreeAt: lossEndsAt,
+      deliveryDelays: { [`n1>n2#${run.index + 1}`]: [] },
+      // A node that started early would send that message before the write.
+      startSpreadMs: 0,
+    }
   },
 })
 
@@ -177,7 +204,7 @@ export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = 
 const storeLookalikes: typeof lookalikes = [[[7777, 7777], []], ...lookalikes.slice(0, 2)]
 
 /**
- * For every replicated data type: writes that race with an exchange, late messages, values that look alike, and a backlog.
+ * For every replicated data type: writes that race with an exchange, late and lost messages, values that look alike, and a backlog.
  * Turn `reorders` off if the task doesn't say that its network reorders messages.
  */
 export const twoReplicaScenarios = (
@@ -190,4 +217,5 @@ export const twoReplicaScenarios = (
   backlogScenario(buildPlan, { withRemoves: kind === 'set' }),
   ...(reorders ? [overtakenScenario(buildPlan)] : []),
   midExchangeScenario(buildPlan),
+  lostMessageScenario(buildPlan, kind === 'set' ? convergeWithinMs : 0),
 ]

@@ -32,6 +32,7 @@ import {
   twoReplicaScenarios,
 } from '#scenarios'
 import { type Body, type Contract, epochMs, type Json } from '#trace'
+import { lateAckScenario } from '../../../shared/late-ack.ts'
 import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
 
 export const contract: Contract = {
@@ -305,6 +306,9 @@ export const scenarios: Scenario[] = [
   },
   ...twoReplicaScenarios('store', ({ nodes, writes, keys }) =>
     planCluster({ nodes, requests: toWriteRequests('write', writes) }, keys),
+  ),
+  lateAckScenario(({ nodes, writes, keys, faults }) =>
+    planCluster({ nodes, faults, requests: toWriteRequests('write', writes) }, keys),
   ),
   generatedScenario({
     runs: replaceShapes(standardRuns, { large: 'largest', shortBacklog: 'hotItems' }),

@@ -34,6 +34,7 @@ import {
 } from '#scenarios'
 import { type ConflictMode, mergeVectors, type VersionVector } from '#stores'
 import type { Fault, Json } from '#trace'
+import { lateAckScenario } from '../../../shared/late-ack.ts'
 
 const lingerMs = 100
 
@@ -271,6 +272,11 @@ export const scenarios: Scenario[] = [
     title: 'Four nodes in vv mode; clients c1 and c11 write to the keys "1x" and "x".',
     plan: planAmbiguousNames,
   },
+  lateAckScenario(({ nodes, writes, keys, faults, faultFreeAt }) => {
+    const workload = new VersionedWorkload(nodes)
+    for (const { at, node, key, value } of writes) workload.write({ at, ...via(node), key, value })
+    return planReadsAfter(workload, faultFreeAt, keys, faults)
+  }),
   generatedScenario({
     name: 'generated-vv',
     runs: [...replaceShapes(basicRuns, { large: 'largest' }), 'lossy', 'dense'],

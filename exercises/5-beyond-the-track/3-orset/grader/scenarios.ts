@@ -14,6 +14,7 @@ import {
   toShuffled,
   twoReplicaScenarios,
 } from '#scenarios'
+import { lateAckScenario } from '../../../shared/late-ack.ts'
 import {
   addRequest as add,
   afterDeadline,
@@ -95,6 +96,7 @@ export const scenarios: Scenario[] = [
     },
   },
   ...twoReplicaScenarios('set', ({ nodes, writes }) => plan({ nodes, requests: toSetRequests(writes) })),
+  lateAckScenario(({ nodes, writes, faults }) => plan({ nodes, faults, requests: toSetRequests(writes) })),
   ...generatedSetScenarios({
     contract,
     maxNodes: 16,

@@ -5,6 +5,7 @@ import {
   drawOperationMix,
   extraRuns,
   generatedScenario,
+  lostMessageScenario,
   midExchangeScenario,
   nodeIds,
   overtakenScenario,
@@ -20,6 +21,7 @@ import {
   times,
 } from '#scenarios'
 import type { Contract } from '#trace'
+import { lateAckScenario } from '../../../shared/late-ack.ts'
 import { convergeWithinMs } from './checks.ts'
 
 export const contract: Contract = { add: { delta: 'integer' }, read: {} }
@@ -81,6 +83,11 @@ export const scenarios: Scenario[] = [
   backlogScenario(planIncrements),
   overtakenScenario(planIncrements, maxLatencyMs),
   midExchangeScenario(planIncrements),
+  lostMessageScenario(planIncrements, convergeWithinMs),
+  lateAckScenario(({ nodes, writes, faults, faultFreeAt }) => {
+    const requests = writes.map(({ at, node }) => add(at, node, 1))
+    return plan({ nodes, requests, faults, faultFreeAt, readAt: faultFreeAt + settleMs })
+  }),
   {
     name: 'many-adds',
     title: 'Two nodes; one accepts 1,000 adds during a partition.',

@@ -22,6 +22,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Contract, Fault } from '#trace'
+import { lateAckScenario } from '../../../shared/late-ack.ts'
 import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
 import { fairWithinMs, idleWindowMs } from './checks.ts'
 import { convergeWithinMs, listQuietIntervals, maxPacketBytes } from './model.ts'
@@ -229,6 +230,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  lateAckScenario(({ nodes, writes, faults }) => planCluster(writes, { nodes, faults })),
   generatedScenario({
     runs: [
       'small',
