@@ -99,6 +99,7 @@ export {
 export {
   backlogScenario,
   lookalikeSetsScenario,
+  lostMessageScenario,
   midExchangeScenario,
   overtakenScenario,
   type ReplicaWrite,

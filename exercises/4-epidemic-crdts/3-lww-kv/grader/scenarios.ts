@@ -33,6 +33,7 @@ import {
 } from '#scenarios'
 import { type Body, type Contract, epochMs, type Json } from '#trace'
 import { lastMergeScenario } from '../../../shared/last-merge.ts'
+import { lateAckScenario } from '../../../shared/late-ack.ts'
 import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
 
 export const contract: Contract = {
@@ -326,6 +327,9 @@ export const scenarios: Scenario[] = [
     planCluster({ nodes, requests: toWriteRequests('write', writes) }, keys),
   ),
   lastMerge,
+  lateAckScenario(({ nodes, writes, keys, faults }) =>
+    planCluster({ nodes, faults, requests: toWriteRequests('write', writes) }, keys),
+  ),
   generatedScenario({
     runs: replaceShapes(standardRuns, { large: 'largest', shortBacklog: 'hotItems' }),
     faultModel: {
