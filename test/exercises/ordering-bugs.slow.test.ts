@@ -60,7 +60,7 @@ describe.each([
 describe('a last write whose message is lost', () => {
   const every = (intervalMs: number): Edit => ['every(200', `every(${intervalMs}`]
 
-  it.each([50, 2000])('must be sent again, with rounds of %i ms', async (intervalMs) => {
+  it.each([50, 3000])('must be sent again, with rounds of %i ms', async (intervalMs) => {
     const name = '4.3-pings-then-sends-once'
     await expectVerdict('violated', name, 'lost-message', [every(intervalMs)])
     await expectVerdict('passed', name, 'lost-message', [every(intervalMs), ['node.send', 'await node.rpc']])

@@ -11,6 +11,7 @@ it.each([
   ['1.5', 'queues 100 values per link', 'partitioned-at-startup', 'variants/batched-acks.ts', 'link.unacked.add(', 'if (link.unacked.size < 100) link.unacked.add('],
   ['2.3', 'gossips its last 50 values', 'isolated', 'solution.ts', 'messages = [...seen]', 'messages = [...seen].slice(-50)'],
   ['3.3', 'announces its last 100 IDs', 'backlog', 'variants/stars.ts', "'i_have', ids }", "'i_have', ids: ids.slice(-100) }"],
+  ['3.3', 'gossips a value only once', 'lost-repair:1', 'solution.ts', "node.send(peer, { type: 'gossip', messages })", "if (messages.length > 0) node.send(peer, { type: 'gossip', messages }); for (const value of messages) learnedAt.set(value, Infinity)"],
   ['3.4', 'accepts 100 values from peers', 'replaced-list', 'solution.ts', 'of messages) seen.add(value)', 'of messages) if (seen.size < 100) seen.add(value)'],
   ['3.4', 'extends its blocklist unless the new one is empty', 'shortened-list', 'solution.ts', 'Set(body.blocked)', 'Set(body.blocked.length > 0 ? [...blocked, ...body.blocked] : [])'],
   ['4.1', 'sends only its 50 newest elements', 'backlog', 'solution.ts', "'merge', elements: [...elements]", "'merge', elements: [...elements].slice(-50)"],

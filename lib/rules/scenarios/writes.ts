@@ -86,15 +86,16 @@ export const midExchangeScenario = (buildPlan: BuildPlan) => ({
 
 /**
  * Exposes a step of an exchange that is never retried. Random loss rarely does, because a later write or a third node makes
- * the repair. The first run loses n1's first message, the second run its second, and so on. If the task's deadline starts
- * when loss stops, set `lossEndsAt` to the length of that deadline, so that a slow program gets its second round.
+ * the repair. The first run loses n1's first message, the second run its second, and so on. The deadline starts late, so that a
+ * slow program gets its second round.
  */
-export const lostMessageScenario = (buildPlan: BuildPlan, lossEndsAt = 0) => ({
+export const lostMessageScenario = (buildPlan: BuildPlan) => ({
   name: 'lost-message',
   title: 'Two replicas; one accepts a single update, and one of its messages is lost.',
   seeds: 4,
   plan(_: unknown, run: ScenarioRun): PlanDraft {
     const at = 40
+    const lossEndsAt = convergeWithinMs
     const draft = planWrites(buildPlan, [{ at, node: 'n1', key: 'x', value: 76_001 }])
     return {
       ...draft,
@@ -244,5 +245,5 @@ export const twoReplicaScenarios = (
   backlogScenario(buildPlan, { withRemoves: kind === 'set' }),
   ...(reorders ? [overtakenScenario(buildPlan)] : []),
   midExchangeScenario(buildPlan),
-  lostMessageScenario(buildPlan, kind === 'set' ? convergeWithinMs : 0),
+  lostMessageScenario(buildPlan),
 ]

@@ -292,6 +292,23 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  {
+    // Random loss rarely hits both the tree's copy and the repair. Each run loses another step of the exchange.
+    name: 'lost-repair',
+    title: "Two nodes and one value. The origin's first message is lost, and so is one of its next three.",
+    seeds: 3,
+    plan(rng, run) {
+      const at = 40
+      return plan({
+        topology: lineTopology(2),
+        requests: drawBroadcast(rng, ['n1'], at),
+        deliveryDelays: { 'n1>n2#1': [], [`n1>n2#${run.index + 2}`]: [] },
+        // A node that started early would send those messages before the write.
+        startSpreadMs: 0,
+        readAt: at + repairMs + 200,
+      })
+    },
+  },
   lookalikeBroadcasts(repairMs, (setup) => plan({ ...setup, topology: lineTopology(2) })),
   generatedScenario({ runs: [...basicRuns, 'lossy'], faultModel: network, workload: planAroundFaults }),
   // Most nodes survive, because random gossip is slow to find the only other survivor of a small cluster.

@@ -88,7 +88,7 @@ export const scenarios: Scenario[] = [
   backlogScenario(planIncrements),
   overtakenScenario(planIncrements, usualMaxLatencyMs),
   midExchangeScenario(planIncrements),
-  lostMessageScenario(planIncrements, convergeWithinMs),
+  lostMessageScenario(planIncrements),
   lateAckScenario(({ nodes, writes, faults, faultFreeAt }) => {
     const requests = writes.map(({ at, node }) => add(at, node, 1))
     return plan({ nodes, requests, faults, faultFreeAt, readAt: faultFreeAt + settleMs })

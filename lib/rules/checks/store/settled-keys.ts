@@ -46,6 +46,9 @@ export function listSettledKeys<Write extends StoreWrite>(
     fault.kind === 'loss' ? { from: fault.from, to: fault.to - lossyMs } : [],
   )
   const faults = [...run.partitions, ...losses]
+  // A plan that drops a chosen message has no loss fault to say when that stops.
+  const dropsChosenMessage = Object.values(plan.deliveryDelays ?? {}).some((delays) => delays.length === 0)
+  if (dropsChosenMessage) faults.push({ from: 0, to: plan.faultFreeAt ?? 0 })
   const readsByKey = groupBy(run.requests(plan.observe?.request.type ?? ''), ({ request }) => request.key)
   const ordered = allWrites.toSorted((a, b) => a.received.id - b.received.id)
   const settled: SettledKey<Write>[] = []
