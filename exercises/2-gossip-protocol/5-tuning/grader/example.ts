@@ -38,9 +38,9 @@ function planWithInterval(intervalMs: number) {
 
 export const example: Example = {
   setup:
-    'One value on 25 nodes. Each message takes 100 ms, and a client has configured a fanout of 2 and an interval of 25 ms.',
-  solutionNote: "These aren't its defaults.",
-  plan: () => planWithInterval(25),
+    'One value on 25 nodes. Each message takes 100 ms, and a client has configured a fanout of 2 and an interval of 50 ms.',
+  solutionNote: "These aren't its defaults, and they're too slow to pass.",
+  plan: () => planWithInterval(50),
   table: { stepMs: 100 },
   earlierDesign: 'Push gossip (2.3)',
   metrics: [configuredInterval, timeToReachAll, messageRate],
