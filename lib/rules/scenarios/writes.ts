@@ -190,7 +190,8 @@ export const lookalikeSetsScenario = (buildPlan: BuildPlan) => ({
   title: 'During a 10 s partition, its two sides get sets that look alike, such as {4, 7} and {5, 6}.',
   seeds: setLookalikes.length,
   plan(_: unknown, run: ScenarioRun) {
-    const at = 3500
+    // A round at the same instant would look as if it had ignored the writes.
+    const at = 3517
     const draft = planWrites(buildPlan, listLookalikeWrites(setLookalikes, run, at))
     return planPartitionedWrites(draft, 3300, at, 10_000)
   },

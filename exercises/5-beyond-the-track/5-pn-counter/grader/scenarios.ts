@@ -37,7 +37,7 @@ const usualMaxLatencyMs = 500
 const maxLatencyMs = 5000
 
 /** An RPC ignores a reply after its timeout, so each delay is just under a likely timeout. */
-const lateDelaysMs = [150, 450, 950, 1950, 2950, 4950]
+const lateDelaysMs = [150, 450, 950, 1450, 1950, 2450, 2950, 3950, 4950]
 
 const settleMs = convergeWithinMs + 500
 const observe = { request: { type: 'read' }, reply: 'read_ok', field: 'value', keys: ['sum'], isSingle: true }
