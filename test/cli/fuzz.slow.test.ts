@@ -50,6 +50,7 @@ it.each([
 })
 
 it('grade prefers a hand-written counterexample to a smaller generated one', async () => {
-  const { runId } = await gradeAsJson(['1.5', '--file', programPath('1.5', 'mistakes/fire-and-forget.ts')])
-  expect(runId).toMatch(/^1\.5-partitioned-line-/)
+  // It also fails a generated run of two nodes.
+  const { runId } = await gradeAsJson(['1.1', '--file', programPath('1.1', 'mistakes/never-forwards.ts')])
+  expect(runId).toMatch(/^1\.1-line-of-5-/)
 })
