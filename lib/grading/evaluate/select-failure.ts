@@ -3,6 +3,7 @@ import type { Check } from '../../rules/grader/grader.ts'
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
+import { lookalikesName } from '../../rules/scenarios/writes.ts'
 import { hasOnlyPlainData, precedesData } from './data-suspects.ts'
 import { buildDiagnosis, findMistake } from './diagnose.ts'
 import {
@@ -47,8 +48,11 @@ export function selectFailure(tally: Tally): FeaturedFailure | undefined {
   const failed = getCheckTally(tally, check).failingRuns
   const hasTeachingRun = failed.some((other) => !isGenerated(other) && !triesTimings(other))
   const candidates = hasTeachingRun ? failed.filter((other) => !triesTimings(other)) : failed
+  // Lookalike values were chosen to expose a weak digest, and would distract from any other bug.
   const isPreferred = (other: FailingRun) =>
-    !isGenerated(other) && other.run.nodes.length <= maxPreferredNodes
+    !isGenerated(other) &&
+    other.run.plan.scenario !== lookalikesName &&
+    other.run.nodes.length <= maxPreferredNodes
   const failingRuns = sortBySize(candidates).sort((a, b) => Number(isPreferred(b)) - Number(isPreferred(a)))
   const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
   const failingRun = found?.failure ?? failingRuns.find(isPlain) ?? (failingRuns[0] as FailingRun)

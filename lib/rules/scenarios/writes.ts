@@ -150,6 +150,8 @@ function planPartitionedWrites(draft: PlanDraft, from: number, lastAt: number, d
   }
 }
 
+export const lookalikesName = 'lookalikes'
+
 /** n1's and n2's values, which a careless digest or comparison can't tell apart. */
 type LookalikePair = [Value[], Value[]]
 
@@ -186,7 +188,7 @@ const listLookalikeWrites = (pairs: LookalikePair[], run: ScenarioRun, at: numbe
  * send everything. It outlasts batches and a few rounds of resending recent values, so only a comparison can repair the sets.
  */
 export const lookalikeSetsScenario = (buildPlan: BuildPlan) => ({
-  name: 'lookalikes',
+  name: lookalikesName,
   title: 'During a 10 s partition, its two sides get sets that look alike, such as {4, 7} and {5, 6}.',
   seeds: setLookalikes.length,
   plan(_: unknown, run: ScenarioRun) {
@@ -198,7 +200,7 @@ export const lookalikeSetsScenario = (buildPlan: BuildPlan) => ({
 })
 
 const lookalikeStoresScenario = (buildPlan: BuildPlan) => ({
-  name: 'lookalikes',
+  name: lookalikesName,
   title: 'Two partitioned replicas accept values that look alike, such as 1 and "1".',
   seeds: storeLookalikes.length,
   plan(_: unknown, run: ScenarioRun) {

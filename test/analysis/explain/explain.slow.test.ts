@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { assert, describe, expect, it } from 'vitest'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
@@ -115,6 +116,15 @@ describe('an ack that clears the whole outbox', async () => {
 it('opens on the line where an ack deletes a newer entry', async () => {
   const { explanation } = await explain('4.2-ack-deletes-newer-entry')
   expect(findOpeningLine(explanation)?.text).toContain('pending.delete(element)')
+})
+
+it('shows the line that evicts a peer, although a smaller run of lookalike sets fails too', async () => {
+  const source = readFileSync('solutions/2-gossip-protocol/5-tuning/mistakes/evicts-peers.ts', 'utf8')
+  const { report } = await grade(await harness.createGradeOptions('2.5', source))
+  assert(report.explanation)
+  expect(listShown(report.explanation).map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('unresponsive.add(peer)'),
+  )
 })
 
 it('shows a flag that stays set, and the timeout that should have cleared it', async () => {
