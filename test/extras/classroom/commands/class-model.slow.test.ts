@@ -12,6 +12,7 @@ import { readCsv } from './class-fixtures.ts'
 import { anyLayout, type Layout, layOut, type Program } from './class-layouts.ts'
 
 const numRuns = Number(process.env.CLASS_RUNS ?? 40)
+const timeLimitMs = numRuns * 10_000
 
 /** Two of the learners share a name. */
 const names = { 101: 'twin', 202: 'twin', 303: 'ada' }
@@ -259,24 +260,28 @@ const merge = anyOptions.map((options) =>
 beforeAll(() => {
   // The machine has no Go.
   vi.stubEnv('PATH', '')
+  // With a running clock, a pause of the machine would expire an overlapping run's lock. class-lock tests that case.
+  vi.useFakeTimers({ toFake: ['Date'] })
   // A worker takes most of a second, and its result depends only on the program, so each program gets only one.
-  const results = new Map<string, Promise<WorkerResult>>()
+  const results = new Map<string, WorkerResult>()
   const runWorker = WorkerLauncher.prototype.run
-  vi.spyOn(WorkerLauncher.prototype, 'run').mockImplementation(function (this: WorkerLauncher, input) {
+  vi.spyOn(WorkerLauncher.prototype, 'run').mockImplementation(async function (this: WorkerLauncher, input) {
     const text = readFileSync(join(input.root, input.file), 'utf8')
-    const result = results.get(text) ?? runWorker.call(this, input)
-    results.set(text, result)
-    return result.then((reply) => (reply.kind === 'graded' ? { ...reply, inputs: [input.file] } : reply))
+    const result = results.get(text) ?? (await runWorker.call(this, input))
+    // A crash may be the machine's fault, so the command's retry needs a new worker.
+    if (result.kind !== 'failed') results.set(text, result)
+    return result.kind === 'graded' ? { ...result, inputs: [input.file] } : result
   })
 })
 
 afterAll(() => {
+  vi.useRealTimers()
   vi.unstubAllEnvs()
   vi.restoreAllMocks()
 })
 
 it("counts each learner's best attempt after any sequence of runs", {
-  timeout: numRuns * 10_000,
+  timeout: timeLimitMs + 30_000,
 }, async () => {
   const commands = fc.commands([gradeExport, gradeAgain, gradeBoth, gradeShards, merge], {
     maxCommands: 14,
@@ -294,5 +299,7 @@ it("counts each learner's best attempt after any sequence of runs", {
       rmSync(cwd, { recursive: true })
     },
   )
-  await fc.assert(property, { numRuns })
+  // Shrinking can take minutes. Unlike Vitest's timeout, this limit reports the failure that was being shrunk.
+  const plugins = [fc.interruptAfterTimeLimit(timeLimitMs, { failOnInterrupt: true })]
+  await fc.assert(property, { numRuns, plugins })
 })
