@@ -269,17 +269,29 @@ export function* neverRegresses(run: Run) {
   }
 }
 
+/** The event by which a write had taken effect. A node may store a write and reply later, after newer entries have arrived. */
+function findAppliedId(run: Run, write: Update): number {
+  const { node, received, acknowledged } = write
+  const span = getStoreHistory(run)
+    .spansOfEntry(node, write)
+    .find(({ endEvent }) => endEvent === undefined || endEvent.id > received.id)
+  if (span === undefined || span.startEvent.id > acknowledged.id) return acknowledged.id
+  // If the write repeats the stored value, its span starts before the request.
+  return Math.max(received.id, span.startEvent.id)
+}
+
 /** The writes that fail to beat an entry that their node had already seen. */
 export const getLosingWrites = memoizePerRun((run) =>
   getUpdates(run).flatMap((write) => {
-    const { node, key, received, acknowledged, isMerge } = write
+    const { node, key, received, isMerge } = write
     if (isMerge) return []
     // Concurrent requests have no defined order, so only completed ones count.
     const completed = getKeyWrites(run, key).filter(
       (update) => update.node === node && update.acknowledged.id < received.id,
     )
+    const appliedId = findAppliedId(run, write)
     const stored = findStoredUpdates(run, node, key)
-      .filter(({ update, event }) => update !== write && event.id < acknowledged.id)
+      .filter(({ update, event }) => update !== write && event.id < appliedId)
       .map(({ update }) => update)
     const winner = findWinner([...completed, ...stored])
     return winner && compareEntries(write.entry, winner.entry) <= 0 ? { write, winner } : []
