@@ -31,15 +31,14 @@ export function formatTimeClause(ms: number, clause: string): string {
 
 /** A time with enough precision to compare it with a limit: "318.4 ms", "10.25 s". */
 export function formatTime(ms: number): string {
-  return isStartup(ms) ? startupTime : formatClockReading(ms)
-}
-
-/** `formatTime` for a node's own clock, which skew can make negative at any point in a run. */
-export function formatClockReading(ms: number): string {
+  if (isStartup(ms)) return startupTime
   if (spansDays(ms)) return formatExactTime(ms)
   const rounded = round(ms, 1)
   return rounded < 1000 ? `${rounded} ms` : `${round(ms / 1000, 2)} s`
 }
+
+/** A node's clock, given in whole ms, with the digits that its program sees: "1015.643 s". */
+export const formatClockReading = (ms: number) => `${ms / 1000} s`
 
 /** A duration rounded like any other metric, for tables and charts: "318 ms", "10.3 s". */
 export function formatDuration(ms: number): string {

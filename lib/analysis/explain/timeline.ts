@@ -57,16 +57,29 @@ export function describeEntry(
     : described
 }
 
-/** The index of the entry for an event or a call, or else of the node's last entry before it. */
+/**
+ * The index of the entry for an event or a call, or else of the node's last entry before it. A send has no entry if the
+ * message arrived, so it leads to the code that sent it or, without code, to its arrival.
+ */
 export function findEntry(
   entries: TimelineEntry[],
   { at, node, eventId }: { at: number; node?: string | undefined; eventId?: number | undefined },
+  run: Run,
 ): number {
   const exact =
     eventId === undefined
       ? -1
       : entries.findIndex(({ event, call }) => (event?.id ?? call?.eventId) === eventId)
   if (exact !== -1) return exact
+  const wanted = run.trace.events[eventId ?? -1]
+  if (wanted && 'message' in wanted) {
+    const sender = entries.findIndex(({ call }) => call?.sends.some((send) => send.eventId === eventId))
+    if (sender !== -1) return sender
+    const message = entries.findIndex(
+      ({ event }) => event && 'message' in event && event.message === wanted.message,
+    )
+    if (message !== -1) return message
+  }
   const end = countPrefix(entries, (entry) => entry.at <= at)
   const own = entries.slice(0, end).findLastIndex((entry) => entry.node === node)
   return Math.max(0, own === -1 ? end - 1 : own)

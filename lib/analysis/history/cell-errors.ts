@@ -18,10 +18,10 @@ export function listCellErrors(
   return shown.flatMap(({ label, replicas, entries, expected }): CellError | [] => {
     const { mark, markedEntry: value = entries[0] } = replicas[running.indexOf(node)] ?? {}
     if (mark === undefined) return []
+    if (mark === 'diverged') return { kind: 'diverged' }
     if (network.trace.plan.replicas?.kind === 'counter') return { kind: 'total', expected: expected || '0' }
     if (value === undefined) return { kind: 'member', member: label, isAlive: running.includes(label) }
     const entry = toEntry(value)
-    if (mark === 'diverged') return { kind: 'diverged' }
     if (!presenceAt(value, node, at)) return { kind: findRemoval(value, node, at) ? 'lost' : 'lacks', entry }
     return { kind: mark === 'late' ? 'late' : 'extra', entry }
   })

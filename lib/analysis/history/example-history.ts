@@ -82,15 +82,16 @@ function trimIdleMoments(moments: HistoryMoment[]): HistoryMoment[] {
 /** A row has the events of one instant or, with `stepMs`, those since the previous row. */
 function groupIntoRows(moments: HistoryMoment[], stepMs: number | undefined): RowDraft[] {
   const rows: RowDraft[] = []
-  for (const { at, event, states } of moments) {
+  for (const { at, id, event, states } of moments) {
     const last = rows.at(-1)
     const rowAt = stepMs && !isLandmark(event) ? Math.ceil(at / stepMs) * stepMs : at
     if (last && rowAt <= last.at) {
       // A landmark ends a step early.
       last.at = rowAt
+      if (isLandmark(event) && !last.events.some(isLandmark)) last.eventId = id
       last.events.push(event)
       last.states = states
-    } else rows.push({ at: rowAt, events: [event], states })
+    } else rows.push({ at: rowAt, eventId: id, events: [event], states })
   }
   return rows
 }

@@ -82,7 +82,10 @@ function findMomentId(
 }
 
 /** Removes the part of a moment that the explanation's sentence about it already says. */
-function removeRetold(moment: HistoryMoment, { kind, eventId = -1 }: ExplainedEvent): HistoryMoment | [] {
+function removeRetold(
+  moment: HistoryMoment,
+  { kind, eventId = -1, arrow }: ExplainedEvent,
+): HistoryMoment | [] {
   const { id = -1, event } = moment
   if (event.kind === 'request' && kind === 'client') {
     const isAboutSend = eventId < id
@@ -92,6 +95,8 @@ function removeRetold(moment: HistoryMoment, { kind, eventId = -1 }: ExplainedEv
   }
   if (event.kind === 'change' && kind === 'message')
     return { ...moment, event: { ...event, from: undefined } }
+  // A check's own sentence about a send may be about the whole round.
+  if (event.kind === 'other-sends' && arrow?.remark) return []
   const isEffect = ['change', 'restamp', 'other-sends', 'explained'].includes(event.kind)
   return eventId === id && !isEffect ? [] : moment
 }

@@ -20,6 +20,8 @@ export type History = {
   omitsMessages?: boolean
   /** Set if an entry's `version` is its writer's clock in seconds, because reads don't return the deciding timestamp. */
   hasClocks?: boolean
+  /** Set if a key can have several versions, so that a message's items may be keys or versions. */
+  hasSiblings?: boolean
   /** Set if the cells show more than one of a store's keys. */
   hasSeveralKeys?: boolean
   /** Set if the history must say what it follows. An example's setup says that itself. */
@@ -32,6 +34,8 @@ export type History = {
 export type HistoryRow = {
   /** Simulated ms. The cells show the state just after the row's last event. */
   at: number
+  /** The trace event that the row is about. A row that only shows a state or a total has none. */
+  eventId?: number | undefined
   events: HistoryEvent[]
   cells: HistoryCell[]
   /** The nodes that a partition separates from the previous column's node. */

@@ -7,7 +7,7 @@ import { Run } from '../../rules/checks/run.ts'
 import { isLwwMode } from '../../rules/checks/store/write-order.ts'
 import type { TableOptions } from '../../rules/grader/lesson.ts'
 import { type Body, isClient, isWrite, type Json, type Value } from '../../simulator/protocol/message.ts'
-import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import type { EntryVersions, EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { listUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import { containsValue, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
@@ -53,8 +53,10 @@ export const listColumns = memoizePerRun(({ trace }: NetworkView) =>
 export function listMoments(network: NetworkView, options: MomentOptions): HistoryMoment[] {
   const { until, subject, pickedMessages } = options
   const clocks = isLwwMode(network) ? createWriterClocks(network) : undefined
-  const getVersion = ({ value, version }: Observed & { version?: Json }) =>
-    clocks ? clocks.ofEntry(value) : version
+  function toEntries(change: Observed & EntryVersions): HistoryEntry[] {
+    const versions = clocks ? [clocks.ofEntry(change.value)] : (change.siblingVersions ?? [change.version])
+    return versions.map((version) => toEntry(change, version))
+  }
   const run = new Run(network.trace, network.index)
   const nodes = listColumns(network)
   const states = new Map<string, NodeState>()
@@ -89,17 +91,21 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     const [{ node }] = own
     const before = getState(node)
     const listEntries = (...kinds: TraceEvent['kind'][]) =>
-      own.filter(({ kind }) => kinds.includes(kind)).map((change) => toEntry(change, getVersion(change)))
-    const gained = listEntries('learn', 'repeat')
+      own.filter(({ kind }) => kinds.includes(kind)).flatMap(toEntries)
+    const learned = listEntries('learn')
     const dropped = listEntries('forget')
     const restamped = listEntries('restamp')
-    const kept = without(before.entries, dropped).map(
-      (entry) => restamped.find(({ id }) => id === entry.id) ?? entry,
-    )
+    const kept = [...without(before.entries, [...dropped, ...restamped]), ...restamped]
+    // Siblings with equal values and different vectors already have an entry each.
+    const repeated = listEntries('repeat').flatMap(({ id }) => {
+      const copies = [...kept, ...learned].filter((entry) => entry.id === id)
+      return copies.length === 1 ? copies : []
+    })
+    const gained = [...learned, ...repeated]
     const stillDropped = without(before.dropped, gained)
     update(node, { entries: [...kept, ...gained], dropped: [...stillDropped, ...dropped] })
     const message = cause.kind === 'deliver' && !isClient(cause.src) ? run.messageOf(cause).event : undefined
-    if (restamped.length === own.length)
+    if (gained.length + dropped.length === 0)
       return { kind: 'restamp', node, entries: restamped, from: message?.src }
     return {
       kind: 'change',

@@ -6,7 +6,10 @@ import type { NetworkView } from '../propagation/network-view.ts'
 import type { CellError, HistoryEvent, HistoryRow, NodeState, Violation } from './history.ts'
 import { emptyState, type HistoryMoment, listColumns } from './moments.ts'
 
-export type RowDraft = Pick<HistoryRow, 'at' | 'events' | 'violation' | 'omitted' | 'isBlamed'> & {
+export type RowDraft = Pick<
+  HistoryRow,
+  'at' | 'eventId' | 'events' | 'violation' | 'omitted' | 'isBlamed'
+> & {
   states: NodeState[]
 }
 

@@ -92,9 +92,10 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
     ({ request, invokedAt }) => isWrite(request) && invokedAt <= until,
   )
   const keys = new Set(valuesAt(network.propagation, until).map(({ record }) => record?.key))
+  const { replicas } = network.trace.plan
   return {
     nodes: listColumns(network),
-    model: network.trace.plan.replicas?.kind ?? 'value-set',
+    model: replicas?.kind ?? 'value-set',
     cellKind: subject?.kind === 'value' ? 'symbol' : 'entries',
     subject,
     omittedWrites: writes.filter((write) => !showsRequest(write)).length,
@@ -103,6 +104,7 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
       shownMessages > 0 &&
       countPrefix(network.index.serverMessages, ({ event }) => event.at <= until) > shownMessages,
     hasMergedRows: merged.length < instants.length,
+    hasSiblings: replicas?.kind === 'register-store' && replicas.conflicts === 'siblings',
     hasClocks: isLwwMode(network),
     rows: failure
       ? markBlame(merged, moments, network, failure.blame, until)
@@ -140,7 +142,7 @@ function groupByInstant(moments: HistoryMoment[]): RowDraft[] {
     if (last && (last.at === at || at < 0) && !startsRow) {
       last.events.push(event)
       last.states = states
-    } else rows.push({ at, events: [event], states })
+    } else rows.push({ at, eventId: id, events: [event], states })
   }
   return rows
 }

@@ -1,6 +1,6 @@
 import { getWritesByEntry } from '../../rules/checks/store/history.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
-import { createClockReader, getEpochMs } from '../../simulator/trace/index.ts'
+import { createClockReader } from '../../simulator/trace/index.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 
@@ -12,7 +12,7 @@ export function createWriterClocks(network: NetworkView) {
   const readClock = createClockReader(network.trace)
   function ofWrite({ node, sent }: Operation): number | undefined {
     const [arrival] = sent.deliveries
-    return arrival && (Math.floor(readClock(node, arrival)) - getEpochMs(network.trace.plan)) / 1000
+    return arrival && Math.floor(readClock(node, arrival)) / 1000
   }
   return {
     ofWrite,

@@ -1,17 +1,17 @@
 import { hasUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import { hasReplicaState, type NetworkView } from '../propagation/network-view.ts'
-import { listHolders, listRunningNodes } from '../propagation/propagation.ts'
+import { listRunningNodes } from '../propagation/propagation.ts'
 import { rejectsEveryWrite } from '../propagation/rejected-writes.ts'
 import { hasFailedRead } from '../propagation/unreadable.ts'
-import { compareReplicas, hasMarks, type ReplicaComparison } from './compare.ts'
-import type { Replica } from './model.ts'
+import { compareReplicas, hasWrongState, type ReplicaComparison } from './compare.ts'
+import { areEqual } from './model.ts'
 
 /**
- * `nodes` are the nodes that are behind. Replicas can also be equal for a bad reason: they rejected every write, or they
- * share a state that isn't the expected one, which is `incomplete` at first and `wrong` once it's overdue.
+ * Replicas agree if their reads are equal. `nodes` are those that are behind, or all of them if we can't tell. Replicas can
+ * also be equal for a bad reason: they `rejected` every write, or the run proves that their state is `wrong`.
  */
 export type Agreement =
-  | { kind: 'agree' | 'rejected' | 'incomplete' | 'wrong' | 'unobserved' }
+  | { kind: 'agree' | 'rejected' | 'wrong' | 'unobserved' }
   | { kind: 'differ'; nodes: string[] }
 
 export function getAgreement(network: NetworkView, at: number): Agreement {
@@ -21,12 +21,8 @@ export function getAgreement(network: NetworkView, at: number): Agreement {
   if (lagging.size > 0)
     return { kind: 'differ', nodes: comparison.running.filter((node) => lagging.has(node)) }
   if (rejectsEveryWrite(network, at)) return { kind: 'rejected' }
-  if (hasMarks(comparison)) return { kind: 'wrong' }
-  if (hasUnreadKeys(network.trace.plan)) return { kind: 'unobserved' }
-  const isIncomplete = comparison.items.some(
-    ({ expected, replicas, expectedCount }) => expected !== '' && expectedCount < replicas.length,
-  )
-  return { kind: isIncomplete ? 'incomplete' : 'agree' }
+  if (hasWrongState(comparison)) return { kind: 'wrong' }
+  return { kind: hasUnreadKeys(network.trace.plan) ? 'unobserved' : 'agree' }
 }
 
 /** Whether a node has lagged on the same item for `durationMs`. In steady traffic, nodes always lag on some item. */
@@ -38,17 +34,13 @@ function hasLaggedFor(network: NetworkView, at: number, durationMs: number): boo
 
 /** The nodes that lack the expected state of an item on which replicas differ, by the item's label and that state. */
 function findLaggingNodes({ items, running }: ReplicaComparison): Map<string, string[]> {
-  const getContents = ({ state, text }: Replica) => text ?? state === 'absent'
   return new Map(
     items
-      .filter(({ replicas, expectedCount }) => expectedCount < replicas.length)
-      .filter(
-        ({ replicas, expectedCount }) => expectedCount > 0 || new Set(replicas.map(getContents)).size > 1,
-      )
-      .map(({ label, expected, replicas }) => [
-        `${label} ${expected}`,
-        running.filter((_, index) => !replicas[index]?.isExpected),
-      ]),
+      .filter(({ replicas }) => !areEqual(replicas))
+      .map(({ label, expected, replicas }) => {
+        const behind = running.filter((_, index) => !replicas[index]?.isExpected)
+        return [`${label} ${expected}`, behind.length > 0 ? behind : running]
+      }),
   )
 }
 
@@ -62,12 +54,14 @@ export function getConvergence(
   at: number,
 ): 'agree' | 'propagating' | 'differ' | 'rejected' | 'wrong' | undefined {
   const { kind } = getAgreement(network, at)
-  if (kind === 'unobserved' || kind === 'incomplete') return undefined
+  if (kind === 'unobserved') return undefined
   if (kind === 'rejected' || kind === 'wrong') return kind
   if (kind === 'differ')
     return hasLaggedFor(network, at, getMaxPropagationMs(network)) ? 'differ' : 'propagating'
   const { propagation } = network
   const running = listRunningNodes(propagation, at)
-  const hasState = propagation.values.some((value) => listHolders(value, at).length > 0)
+  const hasState = propagation.values.some((value) =>
+    [...value.presence.values()].some(([first]) => first && first.from <= at),
+  )
   return running.length > 1 && hasState ? 'agree' : undefined
 }

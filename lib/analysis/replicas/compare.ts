@@ -2,7 +2,14 @@ import type { ExplainedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { listRunningNodes } from '../propagation/propagation.ts'
 import { withBlame } from './failed-run.ts'
-import { type ComparedItem, type Moment, marks, type ReplicaItem, type ReplicaModel } from './model.ts'
+import {
+  type ComparedItem,
+  isComplete,
+  type Moment,
+  marks,
+  type ReplicaItem,
+  type ReplicaModel,
+} from './model.ts'
 import { getReplicaModel } from './models.ts'
 
 /** Every running replica, next to what the task's model expects at one moment. Crashed nodes count nowhere. */
@@ -50,4 +57,12 @@ function compareItem(item: ReplicaItem, running: string[]): ComparedItem {
   })
 }
 
-export const hasMarks = ({ items }: ReplicaComparison) => items.some(({ marked }) => marked)
+/** A value that only arrived late is marked too, but its replicas' state is right. */
+export const hasWrongState = ({ items }: ReplicaComparison) =>
+  items.some((item) => item.marked && !isComplete(item))
+
+/** Whether a table can say what's expected of any item, and count the correct replicas. */
+export function hasExpectations({ failure, items }: ReplicaComparison): boolean {
+  const isUnknown = ({ isUndecided, expected }: ComparedItem) => isUndecided && expected === ''
+  return failure === undefined && !(items.length > 0 && items.every(isUnknown))
+}

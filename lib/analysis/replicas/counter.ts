@@ -4,6 +4,7 @@ import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { formatStored, listRunningNodes, presenceAt } from '../propagation/propagation.ts'
 import { createDeadline } from './deadline.ts'
 import type { Moment, ReplicaItem, ReplicaModel } from './model.ts'
+import { hasCrashed, hasUnknownRequest, withoutJudgment } from './undecided.ts'
 
 /** Only a node's reading is observed. Its entries for other nodes are private to the program. */
 export const counterModel: ReplicaModel = {
@@ -43,7 +44,7 @@ function compareCounter(moment: Moment): ReplicaItem {
       values.find((value) => presenceAt(value, node, at)),
     ]),
   )
-  return {
+  const item: ReplicaItem = {
     label: 'sum',
     entries: values,
     exists: true,
@@ -67,4 +68,14 @@ function compareCounter(moment: Moment): ReplicaItem {
       return `The adds total ${total}, but the counter reads ${formatList([...wrong].map(formatStored))} on ${where}`
     },
   }
+  // A sum of fractions depends on the order of its terms.
+  const isExact = adds.every(({ request }) => Number.isSafeInteger(request.delta))
+  if (isExact && !hasCrashed(moment) && !hasUnknownRequest(moment)) return item
+  const [reading, ...others] = new Set(readings.values())
+  const missesTotal =
+    isExact && at >= deadline && others.length === 0 && reading && reading.record?.value !== total
+  const notice = missesTotal
+    ? `The adds total ${total}, but every running node reads ${formatStored(reading)}`
+    : undefined
+  return withoutJudgment({ ...item, notice }, moment, at >= deadline)
 }

@@ -6,9 +6,15 @@ import { findSetUpdates, type SetUpdate } from '../../rules/checks/sets/element-
 import type { Presence } from '../../rules/checks/sets/set-model.ts'
 import type { SetWorkload } from '../../simulator/trace/replica-spec.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
-import { getFirstAppearance, getLastChange, type PropagatedValue } from '../propagation/propagation.ts'
+import {
+  getFirstAppearance,
+  getLastChange,
+  type PropagatedValue,
+  presenceAt,
+} from '../propagation/propagation.ts'
 import { createDeadline } from './deadline.ts'
 import { type ComparedItem, conjugateMark, isComplete, type Moment, type ReplicaItem } from './model.ts'
+import { hasCrashed, hasUnknownRequest, withoutJudgment } from './undecided.ts'
 
 // What the two kinds of set have in common.
 
@@ -31,7 +37,7 @@ export const getRun = memoizePerRun(({ trace, index }: NetworkView) => new Run(t
 /** A run has only one workload. */
 const updatesByRun = new WeakMap<NetworkView, ReturnType<typeof findSetUpdates>>()
 
-export function listElements({ network, at }: Moment, workload: SetWorkload): Element[] {
+function listElements({ network, at }: Moment, workload: SetWorkload): Element[] {
   const updatesByValue = updatesByRun.get(network) ?? findSetUpdates(getRun(network), workload)
   updatesByRun.set(network, updatesByValue)
   const getDeadline = createDeadline(network, at)
@@ -40,6 +46,31 @@ export function listElements({ network, at }: Moment, workload: SetWorkload): El
     const updates = all.filter(({ arrival }) => arrival.at <= at)
     const deadline = getDeadline(() => Math.max(updates.at(-1)?.arrival.at ?? 0, getLastChange(value, at)))
     return { value, updates, next: all[updates.length], deadline }
+  })
+}
+
+export const hasRemoves = ({ updates }: Element) => updates.some(({ kind }) => kind === 'remove')
+
+/** Judges each element, but keeps the judgment only if the requests decide what a correct program has. */
+export function compareElements(
+  moment: Moment,
+  workload: SetWorkload,
+  judge: (element: Element) => ReplicaItem,
+): ReplicaItem[] {
+  const { at } = moment
+  const mayHaveOtherUpdates = hasUnknownRequest(moment)
+  const mayHaveLostUpdates = hasCrashed(moment)
+  return listElements(moment, workload).map((element) => {
+    const item = judge(element)
+    if (!mayHaveOtherUpdates && !mayHaveLostUpdates) return item
+    const { value, updates, deadline } = element
+    const isOnlyAdded = updates.length > 0 && !hasRemoves(element)
+    if (isOnlyAdded && [...value.presence.keys()].some((node) => presenceAt(value, node, at))) return item
+    const isLost = isOnlyAdded && !mayHaveOtherUpdates && at >= deadline && updates.some(({ ack }) => ack)
+    const notice = isLost
+      ? `Lost write: no running node has ${abbreviateValue(item.label, maxLabelLength, '...')}`
+      : undefined
+    return withoutJudgment({ ...item, notice }, moment, at >= deadline)
   })
 }
 

@@ -1,8 +1,9 @@
 import { pluralize } from '../../common/format.ts'
 import { getMemberHistory, type MembershipEntry, membershipEntryAt } from '../../rules/checks/membership.ts'
 import type { MembershipSpec } from '../../simulator/trace/replica-spec.ts'
-import { healthAt } from '../propagation/propagation.ts'
+import { healthAt, listRunningNodes } from '../propagation/propagation.ts'
 import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
+import { withoutJudgment } from './undecided.ts'
 
 /** SWIM: each node's list must show the running members as alive, and omit those that crashed. */
 export function createMembershipModel(spec: MembershipSpec): ReplicaModel {
@@ -47,13 +48,25 @@ function compareMember(member: string, spec: MembershipSpec, { network, at }: Mo
     return outageAt === undefined || isOverdue ? 'wrongly removed' : undefined
   }
 
-  // A playground can isolate a node, which its peers can't tell from a crash.
-  const wasPartitioned = network.partitions.some(
-    ({ from, to }) => from <= at && at < to + spec.rejoinWithinMs,
-  )
-  const isExcused = network.isLive && wasPartitioned
+  // A playground can silence a node, which its peers can't tell from a crash.
+  const isExcused =
+    network.isLive &&
+    network.trace.plan.faults.some((fault) => {
+      if (fault.kind === 'crash') return false
+      const from = 'at' in fault ? fault.at : fault.from
+      return from <= at && at < ('to' in fault ? fault.to : from) + spec.rejoinWithinMs
+    })
 
-  return {
+  /** A list need not include the node itself, which then counts as alive, in the incarnation that its peers list. */
+  function getReading(node: string): string {
+    const entry = membershipEntryAt(history, node, at)
+    if (entry) return entry.state === 'dropped' ? '' : `${entry.state} ${entry.incarnation}`
+    if (node !== member) return ''
+    const [peer = node] = listRunningNodes(propagation, at).filter((other) => other !== node)
+    return `alive ${membershipEntryAt(history, peer, at)?.incarnation}`
+  }
+
+  const item: ReplicaItem = {
     label: member,
     entries: [],
     exists: true,
@@ -61,13 +74,14 @@ function compareMember(member: string, spec: MembershipSpec, { network, at }: Mo
     width: 'alive'.length,
     read(node) {
       const entry = membershipEntryAt(history, node, at)
-      // A list need not include the node itself.
-      if (entry === undefined) return { state: 'absent', isExpected: node === member }
+      const reading = getReading(node)
+      if (entry === undefined) return { state: 'absent', isExpected: node === member, reading }
       const isExpected = entry.state === (isDown ? 'dropped' : 'alive')
       const listed = isDown ? 'stale' : 'present'
       return {
         state: entry.state === 'alive' ? listed : entry.state === 'suspect' ? 'suspect' : 'absent',
         isExpected,
+        reading,
         mark: isExpected || isExcused ? undefined : findMark(entry),
         detail: entry.incarnation > 0 && entry.state !== 'dropped' ? `#${entry.incarnation}` : undefined,
       }
@@ -77,4 +91,5 @@ function compareMember(member: string, spec: MembershipSpec, { network, at }: Mo
         ? `${member} crashed, but is still listed by ${where}`
         : `${member} is alive, but isn't listed by ${where}`,
   }
+  return isExcused ? withoutJudgment(item, { network, at }, false) : item
 }

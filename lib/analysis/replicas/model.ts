@@ -30,7 +30,7 @@ export type ReplicaItem = {
   exists: boolean
   /** The state that every replica must converge to. Empty if there is none yet. */
   expected: string
-  /** Set while several concurrent writes may still win, so that no replica is right or wrong. */
+  /** Set if the run doesn't show which state is correct, so that no replica is right or wrong. */
   isUndecided?: boolean
   /** Replaces the summary, for something that's allowed but worth seeing. */
   notice?: string | undefined
@@ -53,6 +53,8 @@ export type Replica = {
   /** The write that the mark is about, if the item is a key. */
   markedEntry?: PropagatedValue | undefined
   text?: string | undefined
+  /** Identifies what a read returned, if `text` and `state` leave some of it out, such as a version. */
+  reading?: string | undefined
   /** Follows `text` if there's room, such as "(2 too low)". */
   detail?: string | undefined
 }
@@ -82,6 +84,14 @@ export type ComparedItem = ReplicaItem & {
 
 export const isComplete = ({ replicas, expectedCount }: ComparedItem) =>
   replicas.length > 0 && expectedCount === replicas.length
+
+const getReading = ({ reading, text, state }: Replica) => reading ?? text ?? state === 'absent'
+
+/** Whether the nodes' reads returned the same thing, right or wrong. */
+export function areEqual(replicas: Replica[]): boolean {
+  const first = replicas[0] && getReading(replicas[0])
+  return replicas.every((replica) => getReading(replica) === first)
+}
 
 /** For example, "was lost" or "is late". */
 export const conjugateMark = (mark: Mark) =>

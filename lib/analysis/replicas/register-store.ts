@@ -1,10 +1,9 @@
-import { abbreviateValue, estimateWidth } from '../../common/abbreviate.ts'
+import { estimateWidth } from '../../common/abbreviate.ts'
 import { groupBy, sum } from '../../common/collections.ts'
-import { formatKey, formatValue, pluralize } from '../../common/format.ts'
+import { formatValue, pluralize } from '../../common/format.ts'
 import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
 import { isLwwMode } from '../../rules/checks/store/write-order.ts'
 import type { RegisterStoreSpec } from '../../simulator/trace/replica-spec.ts'
-import { formatClockSkew } from '../propagation/active-faults.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import {
   findRemoval,
@@ -14,11 +13,14 @@ import {
   hasUnusualKey,
   isOrigin,
   listHolders,
+  listRunningNodes,
   type PropagatedValue,
   presenceAt,
 } from '../propagation/propagation.ts'
 import { createDeadline } from './deadline.ts'
+import { describeLostWrite, findLostWrite, formatShort } from './lost-write.ts'
 import {
+  areEqual,
   conjugateMark,
   isComplete,
   type Mark,
@@ -27,7 +29,9 @@ import {
   type ReplicaItem,
   type ReplicaModel,
 } from './model.ts'
+import { findNewestEntries, listReadings } from './read-versions.ts'
 import { findSurvivingWrites, getRegisterWrites, type RegisterWrite } from './register-writes.ts'
+import { withoutJudgment } from './undecided.ts'
 
 /** A key-value store. A replica is correct if it has exactly the writes that must survive. */
 export function createRegisterStoreModel({ conflicts }: RegisterStoreSpec): ReplicaModel {
@@ -99,11 +103,35 @@ function assessKey({ key, entries }: Register, keepsSiblings: boolean, moment: M
   const { network, at } = moment
   const writes = (getRegisterWrites(network).get(key) ?? []).filter(({ received }) => received.at <= at)
   const current = entries.filter((entry) => listHolders(entry, at).length > 0)
-  const survivors = [...new Set(findSurvivingWrites(writes, keepsSiblings).map(({ entry }) => entry))]
-  const expected = keepsSiblings ? { entries: survivors, isUndecided: false } : pickWinner(survivors, current)
-  const getChangedAt = () => entries.reduce((last, entry) => Math.max(last, getLastChange(entry, at)), 0)
+  const expected = network.isLive
+    ? expectFromReads(key, entries, moment)
+    : expectFromWrites(writes, current, keepsSiblings)
+  function getChangedAt(): number {
+    const readings = network.propagation.nodes.flatMap((node) => listReadings(moment, node, current))
+    const restampedAt = readings.reduce((last, reading) => Math.max(last, reading.at), 0)
+    return entries.reduce((last, entry) => Math.max(last, getLastChange(entry, at)), restampedAt)
+  }
   const isOverdue = at >= createDeadline(network, at)(getChangedAt)
   return { writes, current, expected, isOverdue }
+}
+
+/** For a run that keeps to the task's rules, in which the requests decide the result. */
+function expectFromWrites(
+  writes: RegisterWrite[],
+  current: PropagatedValue[],
+  keepsSiblings: boolean,
+): ExpectedKey {
+  const survivors = [...new Set(findSurvivingWrites(writes, keepsSiblings).map(({ entry }) => entry))]
+  return keepsSiblings ? { entries: survivors, isUndecided: false } : pickWinner(survivors, current)
+}
+
+/** For a playground. In lww mode, the vectors that reads return don't decide anything. */
+function expectFromReads(key: string, entries: PropagatedValue[], moment: Moment): ExpectedKey {
+  const newest = isLwwMode(moment.network) ? undefined : findNewestEntries(moment, key)
+  return {
+    entries: entries.filter(({ value }) => newest?.includes(value)),
+    isUndecided: newest === undefined,
+  }
 }
 
 function listHeld(node: string, current: PropagatedValue[], at: number): PropagatedValue[] {
@@ -142,7 +170,7 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
   const status = assessKey(register, keepsSiblings, moment)
   const { writes, current, expected } = status
   // A graded run has a check to say which write was lost.
-  const discarded = network.isLive ? findDiscardedWrite(writes, current, at) : undefined
+  const discarded = network.isLive ? findLostWrite(writes, current, at) : undefined
 
   function read(node: string): Replica {
     const held = listHeld(node, current, at)
@@ -159,24 +187,23 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
     if (first === undefined) return { ...replica, state: 'absent' }
     const span = held.length === 1 && presenceAt(first, node, at)
     const upToDateState = span && isOrigin(span) ? 'origin' : 'present'
-    const state = isExpected(held, expected) ? upToDateState : 'stale'
-    return { ...replica, state, text: held.map(formatStored).join(', ') }
+    const state = expected.isUndecided || isExpected(held, expected) ? upToDateState : 'stale'
+    const reading = network.isLive
+      ? listReadings(moment, node, held)
+          .map(({ text }) => text)
+          .join()
+      : undefined
+    return { ...replica, state, text: held.map(formatStored).join(', '), reading }
   }
 
   const label = formatValue(key)
-  return {
+  const item: ReplicaItem = {
     label,
     entries,
     exists: entries.some((entry) => getOriginTime(entry) <= at),
     expected: formatExpected(expected),
     isUndecided: expected.isUndecided,
-    notice:
-      discarded &&
-      describeDiscardedWrite(
-        discarded,
-        writes.findLast(({ entry }) => current.includes(entry)),
-        network,
-      ),
+    notice: discarded && describeLostWrite(discarded, writes, current, network),
     width,
     read,
     describeMark(mark, where, nodes) {
@@ -190,6 +217,12 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
       return `${subject} ${conjugateMark(mark)} on ${where}`
     },
   }
+  if (!network.isLive) return item
+  // A cell shows only values, so it can't say that the expected value has an old version.
+  const upToDate = listRunningNodes(network.propagation, at)
+    .map(read)
+    .filter((replica) => replica.isExpected)
+  return expected.isUndecided || !areEqual(upToDate) ? withoutJudgment(item, moment, status.isOverdue) : item
 }
 
 /** Of several writes that may win, one that no node holds has lost. */
@@ -199,45 +232,10 @@ function pickWinner(candidates: PropagatedValue[], current: PropagatedValue[]): 
   return { entries, isUndecided: entries.length > 1 }
 }
 
-/** The newest write, if it was acknowledged and no node holds it. Last-writer-wins allows that, but it's worth seeing. */
-function findDiscardedWrite(
-  writes: RegisterWrite[],
-  current: PropagatedValue[],
-  at: number,
-): RegisterWrite | undefined {
-  const newest = writes.at(-1)
-  if (!newest?.acknowledged || newest.acknowledged.at > at || current.includes(newest.entry)) return undefined
-  // A tie has no newer write, so either may rightly lose.
-  const isTie = writes.some(
-    (other) => other !== newest && other.timestamp && other.timestamp.ts === newest.timestamp?.ts,
-  )
-  return isTie || newest.isMerge ? undefined : newest
-}
-
-function describeDiscardedWrite(
-  lost: RegisterWrite,
-  survivor: RegisterWrite | undefined,
-  network: NetworkView,
-): string {
-  const describe = ({ entry, node, received }: RegisterWrite) => {
-    const skew = formatClockSkew(network, node, received.at)
-    return `${formatShort(entry)} (${node}${skew && `, clock ${skew}`})`
-  }
-  // Otherwise, it was lost in a crash or to a bug.
-  const isOutranked =
-    survivor && findSurvivingWrites([survivor, lost], false).every((write) => write !== lost)
-  const outcome = isOutranked ? ` lost to the older write ${describe(survivor)}` : ''
-  return `Lost write: ${formatKey(lost.key)} = ${describe(lost)}${outcome}`
-}
-
 function formatExpected({ entries, isUndecided }: ExpectedKey): string {
   if (isUndecided && entries.length > 2) return `one of ${entries.length} writes`
   return entries.map(formatStored).join(isUndecided ? ' or ' : ', ')
 }
-
-const maxValueLength = 20
-
-const formatShort = (entry: PropagatedValue) => abbreviateValue(formatStored(entry), maxValueLength, '...')
 
 function describeError({ mark, entry }: KeyError, held: PropagatedValue[]): string {
   return held.length === 1 && held[0] === entry ? `(${mark})` : `(${mark} ${formatShort(entry)})`

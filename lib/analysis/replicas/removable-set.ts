@@ -10,11 +10,12 @@ import {
   presenceAt,
 } from '../propagation/propagation.ts'
 import {
+  compareElements,
   describeElement,
   type Element,
   expectAfterAdds,
   getRun,
-  listElements,
+  hasRemoves,
   type Outcome,
   summarizeElements,
 } from './elements.ts'
@@ -25,7 +26,7 @@ export function createRemovableSetModel(spec: RemovableSetSpec): ReplicaModel {
   return {
     noun: 'value',
     listItems: (moment) =>
-      listElements(moment, spec.workload).map((element) =>
+      compareElements(moment, spec.workload, (element) =>
         compareElement(element, expectElement(moment.network, spec, element), moment),
       ),
     summarize: (items, _running, everywhere) => summarizeElements(items, `as expected ${everywhere}`),
@@ -37,8 +38,6 @@ type Expectation = { outcome: Outcome; deviations: SetDeviation[] }
 
 /** The model needs the happens-before relation of the whole run, which is too slow to compute for every frame. */
 const expectations = new WeakMap<PropagatedValue, Map<string, Expectation>>()
-
-const hasRemoves = ({ updates }: Element) => updates.some(({ kind }) => kind === 'remove')
 
 function expectElement(network: NetworkView, spec: RemovableSetSpec, element: Element): Expectation {
   if (!hasRemoves(element)) return { outcome: expectAfterAdds(element), deviations: [] }
@@ -54,7 +53,9 @@ function expectElement(network: NetworkView, spec: RemovableSetSpec, element: El
   const key = [updates.length, updates.filter(({ ack }) => ack).length, changes.length].join()
   const cached = cache.get(key)
   if (cached) return cached
-  const { outcome, deviations } = judgeElement(getRun(network), spec, {
+  // A playground can delay gossip for any time, so time alone doesn't prove that a remove observed an add.
+  const rules = network.isLive ? { ...spec, convergeWithinMs: Infinity } : spec
+  const { outcome, deviations } = judgeElement(getRun(network), rules, {
     value: value.value,
     updates,
     changes,

@@ -2,10 +2,10 @@ import type { ValueSetSpec } from '../../simulator/trace/replica-spec.ts'
 import type { PresenceSpan } from '../../simulator/trace/replica-state.ts'
 import { findRemoval, isOrigin, presenceAt } from '../propagation/propagation.ts'
 import {
+  compareElements,
   describeElement,
   type Element,
   expectAfterAdds,
-  listElements,
   summarizeElements,
 } from './elements.ts'
 import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
@@ -15,7 +15,7 @@ export function createValueSetModel({ workload }: ValueSetSpec): ReplicaModel {
   return {
     noun: 'value',
     isWriteOnce: true,
-    listItems: (moment) => listElements(moment, workload).map((element) => judgeValue(element, moment)),
+    listItems: (moment) => compareElements(moment, workload, (element) => judgeValue(element, moment)),
     summarize: (items, _running, everywhere) => summarizeElements(items, everywhere),
   }
 }

@@ -4,7 +4,7 @@ import type { ExplainedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
 import { isUnreadable } from '../propagation/unreadable.ts'
-import { compareReplicas, type ReplicaComparison } from '../replicas/compare.ts'
+import { compareReplicas, hasExpectations, type ReplicaComparison } from '../replicas/compare.ts'
 import { type ComparedItem, marks } from '../replicas/model.ts'
 import { getReplicaModel } from '../replicas/models.ts'
 import { expectedColumn, listItemColumns, listNodeColumns, totalColumn } from './columns.ts'
@@ -114,8 +114,14 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
   }
 }
 
-/** A failed run has no expected state for a glyph to stand for, so its compact cells show which nodes agree. */
-const hasLetters = ({ failure, model }: ReplicaComparison) => failure !== undefined && model.hasText === true
+/** Without an expected state for a glyph to stand for, compact cells show which nodes agree. */
+function hasLetters({ failure, model, network, items }: ReplicaComparison): boolean {
+  if (!model.hasText) return false
+  return (
+    failure !== undefined ||
+    (network.isLive && items.some(({ exists, isUndecided }) => exists && isUndecided))
+  )
+}
 
 function explainCharacters(comparison: ReplicaComparison): string | undefined {
   if (hasLetters(comparison)) return 'in a row, equal letters are equal values'
@@ -136,7 +142,7 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
   const { before, visible, after } = sliceAround(items, focus ? items.indexOf(focus) : 0, maxLines)
   const summaries = listNodeColumns(comparison, options.rows === 'nodes')
   const allNodes = listNodeLines(network, at, options.node)
-  const summaryRows = comparison.failure ? 0 : 2
+  const summaryRows = hasExpectations(comparison) ? 2 : 0
   // If every node fits, no line is needed to count the others.
   const fits = allNodes.length + summaryRows <= maxRows + 1
   const room = Math.max(1, maxRows - summaryRows + Number(fits))
@@ -162,9 +168,10 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
       ],
     }),
   )
-  const rows = comparison.failure
-    ? nodeRows
-    : [buildSummaryRow(expectedColumn(comparison)), ...nodeRows, buildSummaryRow(totalColumn(comparison))]
+  const rows =
+    summaryRows === 0
+      ? nodeRows
+      : [buildSummaryRow(expectedColumn(comparison)), ...nodeRows, buildSummaryRow(totalColumn(comparison))]
   const itemColumns = visible.map(
     (item): FrameColumn => ({
       label: item.label,

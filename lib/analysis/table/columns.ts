@@ -1,6 +1,7 @@
 import { formatShortTime } from '../../common/format.ts'
 import { countDuplicates, countSent } from '../propagation/traffic.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
+import { hasExpectations } from '../replicas/compare.ts'
 import { type ComparedItem, isComplete } from '../replicas/model.ts'
 import type { FrameCell, FrameColumn } from './frame.ts'
 import { getLatencyLimit, measureSpread } from './latency.ts'
@@ -18,7 +19,8 @@ const createNumeric = (label: string, width: number): FrameColumn => ({
 
 export function listItemColumns(comparison: ReplicaComparison): Summary<ComparedItem>[] {
   const times = getLatencyLimit(comparison) ? [slowestColumn(comparison)] : []
-  if (comparison.failure) return comparison.model.isWriteOnce ? [totalColumn(comparison), ...times] : []
+  if (!hasExpectations(comparison))
+    return comparison.model.isWriteOnce ? [totalColumn(comparison), ...times] : []
   // The headline already names a single mark.
   const hasSeveralMarks = comparison.items.filter(({ marked }) => marked).length > 1
   return [
@@ -79,7 +81,7 @@ export function listNodeColumns(comparison: ReplicaComparison, hasTraffic: boole
   // Only the values that clients wrote can be recognized in messages.
   const hasDuplicates = hasTraffic && network.propagation.values.some(({ written }) => written)
   return [
-    ...(items.length > 1 && !comparison.failure ? [correct] : []),
+    ...(items.length > 1 && hasExpectations(comparison) ? [correct] : []),
     ...(model.nodeTotals ?? []).map(({ heading, count }) =>
       countColumn(heading, (node) => count(comparison, node)),
     ),

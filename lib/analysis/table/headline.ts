@@ -3,6 +3,7 @@ import { formatList, pluralize } from '../../common/format.ts'
 import { hasUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
 import type { ComparedItem } from '../replicas/model.ts'
+import { areEqual } from '../replicas/model.ts'
 import { describeMedian } from './latency.ts'
 
 /** Describes the first of `marked`, or else how far the replicas have converged. */
@@ -18,11 +19,11 @@ export function writeHeadline(
     if (notice) return notice
     const everywhere =
       running.length < network.propagation.nodes.length ? 'on all running nodes' : 'on all nodes'
-    const summary = model.summarize(
-      items.filter(({ exists }) => exists),
-      running,
-      everywhere,
-    )
+    const existing = items.filter(({ exists }) => exists)
+    const summary =
+      network.isLive && existing.some(({ isUndecided }) => isUndecided)
+        ? `${existing.filter(({ replicas }) => areEqual(replicas)).length} of ${pluralize(existing.length, model.noun)} equal ${everywhere}`
+        : model.summarize(existing, running, everywhere)
     return `${summary}${isExcerpt ? ' (excerpt)' : ''}${describeMedian(comparison)}`
   }
   const { mark, nodes } = worst.marked

@@ -1,7 +1,7 @@
 import { maxBy } from '../../common/collections.ts'
 import { formatNumber, pluralize } from '../../common/format.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
-import { type ComparedItem, isComplete } from '../replicas/model.ts'
+import { areEqual, type ComparedItem, isComplete } from '../replicas/model.ts'
 import { getLatencyLimit, measureConcurrency, measureSpread } from './latency.ts'
 
 // A run can have thousands of values, so a frame has cells for only the rows that fit.
@@ -39,7 +39,7 @@ export function pickItems(
     const kept = [...new Set(ranked)].slice(0, maxRows)
     return all.filter((item) => kept.includes(item))
   }
-  const incomplete = all.filter((item) => !isComplete(item))
+  const incomplete = all.filter((item) => (item.isUndecided ? !areEqual(item.replicas) : !isComplete(item)))
   // Once playback reaches a failure, the items that it's about matter more than the newest.
   if (followsNewest && failure && failure.at <= comparison.at)
     return keepFirst([
@@ -77,7 +77,8 @@ export function describeOmittedItems(
 ): string {
   const omitted = items.filter((item) => item.exists && !shown.includes(item))
   if (omitted.length === 0) return ''
-  if (failure && !model.isWriteOnce) return pluralize(omitted.length, `more ${model.noun}`)
+  if ((failure && !model.isWriteOnce) || omitted.some(({ isUndecided }) => isUndecided))
+    return pluralize(omitted.length, `more ${model.noun}`)
   const { length } = omitted.filter(isComplete)
   const state = `${length === 1 ? 'is' : 'are'} ${model.isWriteOnce ? '' : 'as expected '}everywhere`
   const share = length === omitted.length ? 'which' : `of which ${formatNumber(length)}`

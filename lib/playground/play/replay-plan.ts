@@ -1,4 +1,6 @@
+import { buildLiveNetworkView } from '../../analysis/propagation/network-view.ts'
 import { rejectsEveryWrite } from '../../analysis/propagation/rejected-writes.ts'
+import { getAgreement } from '../../analysis/replicas/agreement.ts'
 import type { Task } from '../../course/track/task.ts'
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import { Run } from '../../rules/checks/run.ts'
@@ -77,7 +79,8 @@ function compareReplicas(trace: Trace): PlanOutcome {
   const states = getReplicaStates(trace)
   const { size } = new Set(Object.values(states).flat())
   const nodes = Object.keys(states).filter((node) => states[node]?.length !== size)
-  if (nodes.length > 0)
+  // Equal values can still have different versions.
+  if (nodes.length > 0 || getAgreement(buildLiveNetworkView(trace), plan.until).kind === 'differ')
     return { kind: plan.until - getLastDisturbance(plan) < settleMs ? 'unsettled' : 'diverged', nodes }
   if (rejectsEveryWrite(new Run(trace), Infinity)) return { kind: 'rejected' }
   return { kind: hasUnreadKeys(plan) ? 'unobserved' : 'agree' }

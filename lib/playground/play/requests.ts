@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { getNodeState } from '../../rules/scenarios/active-faults.ts'
 import {
@@ -19,6 +20,7 @@ import {
   listObservedKeys,
   removeType,
 } from './request-defaults.ts'
+import { isOpeningWrite } from './setup.ts'
 
 /** A request takes up to two ticks, so requests must be a few milliseconds apart. */
 const maxRequestsPerSecond = 200
@@ -43,6 +45,23 @@ export function addOpeningWrite(grader: Grader, plan: Plan): Plan {
   if (plan.replicas === undefined || plan.replicas.kind === 'membership') return plan
   const type = getMainRequestType(grader)
   return sendRequest(grader, plan, node, createDefaultRequest(grader, plan, { type, node, key }))
+}
+
+/** The task's other setups that could replace the plan's own. */
+export function listOtherSetups({ playground }: Grader, { operations }: Plan): Body[] {
+  return (playground?.setups ?? []).filter((setup) =>
+    operations.some(
+      ({ isSetup, body }) => isSetup && body.type === setup.type && !isDeepStrictEqual(body, setup),
+    ),
+  )
+}
+
+/** A program may assume that its setup precedes every write, so this changes the start of the run. */
+export function replaceSetup(plan: Plan, body: Body): Plan {
+  const operations = plan.operations.map((operation) =>
+    operation.body.type === body.type ? { ...operation, body } : operation,
+  )
+  return { ...plan, operations }
 }
 
 /** How the request can get one of its fields from a read, if the task allows that. */
@@ -117,11 +136,13 @@ function sendTraffic(grader: Grader, plan: Plan, slot: number): Plan {
 
 /**
  * Version vectors have an entry per client, so each node's writes share one. A crash starts a new session, because the
- * node forgets the client's counter.
+ * node forgets the client's counter. The opening write has its own client, so that the user's first write conflicts with it.
  */
-function findSessionClient({ operations, faults }: Plan, node: string, writeType: string): string {
+function findSessionClient(plan: Plan, node: string, writeType: string): string {
+  const { operations, faults } = plan
   const last = operations.findLast(
-    (operation) => operation.node === node && operation.body.type === writeType,
+    (operation) =>
+      operation.node === node && operation.body.type === writeType && !isOpeningWrite(plan, operation),
   )
   const hasCrashedSince = (at: number) =>
     faults.some((fault) => fault.kind === 'crash' && fault.node === node && (fault.restartAt ?? at) >= at)

@@ -48,6 +48,11 @@ export function createPlaygroundPlan(
   return observeWrittenKeys(shortenTimestamps(plan))
 }
 
+/** A playground's first request is ours, and not the user's. */
+export function isOpeningWrite(plan: Plan, operation: PlannedOperation): boolean {
+  return plan.scenario === scenario && operation === plan.operations.find(({ isSetup }) => !isSetup)
+}
+
 export function shortenTimestamps(plan: Plan): Plan {
   return isStore(plan) ? { epochMs: storeEpochMs, ...plan } : plan
 }

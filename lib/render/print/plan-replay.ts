@@ -1,5 +1,5 @@
 import { hasReplicaState, type NetworkView } from '../../analysis/propagation/network-view.ts'
-import { compareReplicas, hasMarks } from '../../analysis/replicas/compare.ts'
+import { compareReplicas, hasWrongState } from '../../analysis/replicas/compare.ts'
 import { formatList, formatTime } from '../../common/format.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { JudgedReplay } from '../../playground/challenges/judge.ts'
@@ -94,7 +94,7 @@ function renderChallenge(
 }
 
 function endsWrong(network: NetworkView): boolean {
-  return hasReplicaState(network) && hasMarks(compareReplicas(network, network.propagation.end))
+  return hasReplicaState(network) && hasWrongState(compareReplicas(network, network.propagation.end))
 }
 
 function renderActions({ plan, end }: Trace, { paint, symbols, width }: RenderOptions): string[] {
@@ -139,11 +139,14 @@ function describeOutcome(outcome: PlanOutcome): string {
     case 'unreadable':
       return `Can't read the state of ${outcome.node}: ${outcome.detail}.`
     case 'diverged':
-      return `The replicas didn't converge: values are missing on ${formatList(outcome.nodes)}.`
+      return `The replicas didn't converge: ${describeDifference(outcome.nodes)}.`
     case 'unsettled':
-      return `The replicas differ so far: values are missing on ${formatList(outcome.nodes)}.`
+      return `The replicas differ so far: ${describeDifference(outcome.nodes)}.`
   }
 }
+
+const describeDifference = (lacking: string[]) =>
+  lacking.length > 0 ? `values are missing on ${formatList(lacking)}` : "their reads aren't equal"
 
 function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
   const rejected = indexTrace(trace).operations.filter(({ reply }) => reply?.body.type === 'error')

@@ -1,4 +1,5 @@
 import { listColumns } from '../../analysis/history/moments.ts'
+import type { PropagatedValue } from '../../analysis/propagation/propagation.ts'
 import { listNodesAsShown } from '../../analysis/table/nodes.ts'
 import { createRunChart } from '../chart/create-chart.ts'
 import { type Playback, type PlaybackAction, reducePlayback } from './playback.ts'
@@ -9,7 +10,8 @@ import { goToFailure, type RunViewerState, seek, selectValue } from './viewer-st
 export type RunViewerAction =
   | PlaybackAction
   | { kind: 'go-to-violation' }
-  | { kind: 'value' | 'node'; by: 1 | -1 }
+  /** An `item` is what a table follows: a store's key, or else a value. */
+  | { kind: 'value' | 'item' | 'node'; by: 1 | -1 }
   /** Moves through a history that has rows at these `times`. */
   | { kind: 'step-row'; by: 1 | -1; times: number[] }
 
@@ -25,6 +27,10 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
     }
     case 'go-to-violation':
       return goToFailure(viewer)
+    case 'item':
+      return isStore(viewer)
+        ? cycleKey(viewer, action.by)
+        : reduceViewer(viewer, { ...action, kind: 'value' })
     case 'value':
       return (viewer.chart ? cycleChartSubject : cycleValue)(viewer, action.by)
     case 'node': {
@@ -54,8 +60,26 @@ function cycleValue(viewer: RunViewerState, by: 1 | -1): RunViewerState {
   const { propagation, isLive } = viewer.network
   const current = viewer.flow.value
   if (!isLive) return selectValue(viewer, cycle(propagation.values, current, by))
-  if (by === 1 && current === propagation.values.at(-1)) return { ...viewer, isFollowing: true }
+  if (by === 1 && !viewer.isFollowing && current === propagation.values.at(-1))
+    return { ...viewer, isFollowing: true }
   return selectValue({ ...viewer, isFollowing: false }, cycle(propagation.values, current, by))
+}
+
+const isStore = ({ network }: RunViewerState) => network.trace.plan.replicas?.kind === 'register-store'
+
+/** The values, or the latest entry of each key of a store. */
+export function listItems(viewer: RunViewerState): PropagatedValue[] {
+  const { values } = viewer.network.propagation
+  return isStore(viewer) ? [...new Map(values.map((entry) => [entry.record?.key, entry])).values()] : values
+}
+
+function cycleKey(viewer: RunViewerState, by: 1 | -1): RunViewerState {
+  const entries = listItems(viewer)
+  const current = entries.find(({ record }) => record?.key === viewer.flow.value?.record?.key)
+  return selectValue(
+    viewer.network.isLive ? { ...viewer, isFollowing: false } : viewer,
+    cycle(entries, current, by),
+  )
 }
 
 function cycleChartSubject(viewer: RunViewerState, by: 1 | -1): RunViewerState {

@@ -76,6 +76,8 @@ export type PlaygroundSpec = {
   defaults?: { [type: string]: (context: RequestDefaultsContext) => { [field: string]: Json } }
   /** Also offers the main request as a read-modify-write: its `field` comes from a read of the same key at the same node. */
   readBeforeWrite?: { readType: string; field: string }
+  /** Setup requests to choose from, such as a store's modes. Choosing one replays the run with it on every node. */
+  setups?: Body[]
 }
 
 export type RequestDefaultsContext = {

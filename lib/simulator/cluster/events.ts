@@ -49,7 +49,7 @@ export function createObservationEvent(
   cause: Cause,
   at: number,
 ): NewEvent {
-  if (observation.kind === 'unreadable' || cause === undefined)
+  if (observation.kind === 'unreadable' || cause === undefined || 'siblingVersions' in observation)
     return { ...observation, node, ...toCauseField(cause), at }
   const { kind, value, record } = observation
   if (record !== undefined && 'version' in observation)

@@ -1,13 +1,13 @@
 import { type Body, isRecord, type Json, type Value } from '../protocol/message.ts'
 import { areVectorsEqual, isVersionVector } from '../protocol/version-vector.ts'
-import type { ReplicaRecord, StoredVersion, UnreadableReason } from '../trace/event.ts'
+import type { EntryVersions, ReplicaRecord, StoredVersion, UnreadableReason } from '../trace/event.ts'
 import { type KeyObserverConfig, listReadRequests, type ObserverConfig } from '../trace/plan.ts'
 import { formatStoreEntry } from '../trace/writes.ts'
 import type { ProgramInstance } from './program.ts'
 
 /** A change in a node's state since the previous observation, or a failure to read that state. */
 export type Observation =
-  | { kind: 'learn' | 'restamp'; value: Value; record?: ReplicaRecord; version?: StoredVersion }
+  | ({ kind: 'learn' | 'restamp'; value: Value; record?: ReplicaRecord } & EntryVersions)
   | { kind: 'forget' | 'repeat'; value: Value; record?: ReplicaRecord }
   | { kind: 'unreadable'; reason: UnreadableReason; detail: string }
 
@@ -17,6 +17,8 @@ export const keyDoesNotExist = 20
 const maxDetailLength = 500
 /** No table has room for a longer version, and a program could fill the trace with them. */
 const maxVersionLength = 120
+/** A buggy merge can add a sibling in every round, so only this many vectors of one value are tracked. */
+const maxEqualSiblings = 25
 
 /** Tracks a node's replica state by querying it out of band after every event. */
 export class StateObserver {
@@ -30,7 +32,7 @@ export class StateObserver {
   #known = new Set<unknown>()
   #repeated = new Set<unknown>()
   readonly #records = new Map<Value, ReplicaRecord>()
-  #versions = new Map<Value, Json | undefined>()
+  #versions = new Map<Value, StoredVersion[]>()
   #reported = new Set<string>()
 
   constructor(config: ObserverConfig) {
@@ -69,7 +71,7 @@ export class StateObserver {
   #readKeys(config: KeyObserverConfig, replies: (Body | undefined)[]): Observation[] {
     const { reply: replyType, field, keys, each, part } = config
     const ids: string[] = []
-    const versions = new Map<Value, Json | undefined>()
+    const versions = new Map<Value, StoredVersion[]>()
     for (const [index, key] of keys.entries()) {
       const reply = replies[index]
       if (reply?.type === 'error' && reply.code === keyDoesNotExist) continue
@@ -83,23 +85,28 @@ export class StateObserver {
         const id = formatStoreEntry(key, value)
         if (!this.#records.has(id)) this.#records.set(id, { key, value })
         ids.push(id)
-        // Siblings with equal values share one entry, which then has no single version.
-        versions.set(id, versions.has(id) ? undefined : selectVersion(reply, item, each))
+        const version = selectVersion(reply, item, each)
+        const known = versions.get(id) ?? []
+        const isNew = isVersion(version) && known.length < maxEqualSiblings && !hasVersion(known, version)
+        versions.set(id, isNew ? [...known, version] : known)
       }
     }
     return this.#addVersions(this.#diffRecords(ids), versions)
   }
 
-  #addVersions(observations: Observation[], versions: Map<Value, Json | undefined>): Observation[] {
-    for (const [value, version] of versions)
-      if (this.#versions.has(value) && !isSameVersion(this.#versions.get(value), version))
+  #addVersions(observations: Observation[], versions: Map<Value, StoredVersion[]>): Observation[] {
+    for (const [value, current] of versions) {
+      const last = this.#versions.get(value)
+      if (last && (last.length !== current.length || !last.every((version) => hasVersion(current, version))))
         observations.push({ kind: 'restamp', value, record: this.#records.get(value) as ReplicaRecord })
+    }
     this.#versions = versions
     for (const observation of observations) {
       if (observation.kind !== 'learn' && observation.kind !== 'restamp') continue
-      const version = versions.get(observation.value)
-      if (isVersion(version) && JSON.stringify(version).length <= maxVersionLength)
-        observation.version = version
+      const own = versions.get(observation.value) ?? []
+      if (own.some((version) => JSON.stringify(version).length > maxVersionLength)) continue
+      if (own.length > 1) observation.siblingVersions = own
+      else if (own[0] !== undefined) observation.version = own[0]
     }
     return observations
   }
@@ -220,9 +227,12 @@ function selectVersion(reply: Body, item: Json, hasSiblings = false): Json | und
 
 const isVersion = (value: Json | undefined) => typeof value === 'number' || isVersionVector(value)
 
-function isSameVersion(a: Json | undefined, b: Json | undefined): boolean {
-  if (a === b) return true
-  return isVersionVector(a) && isVersionVector(b) ? areVectorsEqual(a, b) : !isVersion(a) && !isVersion(b)
+function hasVersion(versions: StoredVersion[], wanted: StoredVersion): boolean {
+  if (versions.includes(wanted)) return true
+  return (
+    typeof wanted === 'object' &&
+    versions.some((other) => typeof other === 'object' && areVectorsEqual(other, wanted))
+  )
 }
 
 function selectPart(item: Json, part: string | undefined): Json {

@@ -24,17 +24,16 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
    * A value appeared in or disappeared from the node's observed state. In a real-time run, `at` is an estimate, and
    * `observedAt` is when a poll saw the change.
    */
-  | {
+  | ({
       kind: 'learn'
       node: string
       value: Value
       record?: ReplicaRecord
-      version?: StoredVersion
       observedAt?: number
-    }
+    } & EntryVersions)
   | { kind: 'forget'; node: string; value: Value; record?: ReplicaRecord; observedAt?: number }
   /** A read returned an entry that the node already had, but with another version. */
-  | { kind: 'restamp'; node: string; value: Value; record?: ReplicaRecord; version?: StoredVersion }
+  | ({ kind: 'restamp'; node: string; value: Value; record?: ReplicaRecord } & EntryVersions)
   /** A value appeared more than once in a single read. */
   | { kind: 'repeat'; node: string; value: Value; record?: ReplicaRecord }
   /** The observer couldn't read the node's state. */
@@ -168,3 +167,6 @@ export type CapName =
 
 /** The timestamp or version vector that a store's read returned with an entry. Only tables use it. */
 export type StoredVersion = number | VersionVector
+
+/** Siblings with equal values share one entry, which has `siblingVersions` instead of a `version`. */
+export type EntryVersions = { version?: StoredVersion; siblingVersions?: StoredVersion[] }

@@ -43,8 +43,8 @@ it('has a row for an arrival that changed nothing', async () => {
 it("shows the writers' clocks in lww mode, and marks only the node that rejected the write", async () => {
   const history = await tell('4.4-lww-raw-clock')
   expect(listMarkedNodes(history)).toEqual(['n1'])
-  // n2 wrote at 216 ms, with a clock that was 900 ms ahead.
-  expect(history.rows.at(-1)?.cells[0]?.entries).toMatchObject([{ value: 'ahead', version: 1.116 }])
+  // n2 wrote at 216 ms, with a clock that was 900 ms ahead. A shrunk run starts at 1,000 s.
+  expect(history.rows.at(-1)?.cells[0]?.entries).toMatchObject([{ value: 'ahead', version: 1001.116 }])
 })
 
 it("shows each node's own timestamp for a value", async () => {

@@ -19,7 +19,8 @@ describe('a write that arrives last and correctly loses a tie', () => {
     expect(frame.marks).toEqual([])
     for (const id of ['n1', 'n2'])
       expect(findCell(frame, id, '"x"')).toMatchObject({
-        status: 'correct',
+        // Reads don't return the writer, so they can't prove which of two held values wins the tie.
+        status: node === 'n1' ? 'correct' : 'pending',
         text: '"winner"',
         detail: undefined,
       })

@@ -88,7 +88,7 @@ it('marks a counter on which all nodes agree, and never shows it as correct', as
   expect(findCell(frameAt(trace, 4000), 'expected', 'sum').text).toBe('8')
   expect(listMarks(trace, 6000)).toEqual([['wrong', 'n1', 'n2', 'n3']])
   expect([4000, 6000].map((at) => getConvergence(createLiveViewer(trace, at).network, at))).toEqual([
-    undefined,
+    'agree',
     'wrong',
   ])
 })
@@ -115,8 +115,9 @@ it('names the lost write in a cell, next to the value that the node holds', asyn
   const trace = await play('4-epidemic-crdts/3-lww-kv', 'solution', writes)
   expect(listMarks(trace, 10_000)).toEqual([])
   const plan: Plan = { ...trace.plan, replicas: { kind: 'register-store', conflicts: 'siblings' } }
-  expect(listMarks({ ...trace, plan }, 10_000)).toEqual([['lost', 'n1', 'n2', 'n3']])
-  expect(findCell(frameAt({ ...trace, plan }, 10_000), 'n1', '"x"')).toMatchObject({
+  const frame = buildTableFrame(buildNetworkView({ ...trace, plan }), 10_000)
+  expect(frame.marks).toMatchObject([{ mark: 'lost', nodes: ['n1', 'n2', 'n3'] }])
+  expect(findCell(frame, 'n1', '"x"')).toMatchObject({
     status: 'wrong',
     text: '"bread"',
     detail: '(lost "milk")',

@@ -32,5 +32,5 @@ it('shortens values and moves notes to keep the deciding field in a narrow pane'
 
 it('keeps the sign of a clock that is behind', () => {
   const comparison = compareKey('n1', 'x', { has: [{ value: 'a', clock: -400 }] })
-  expect(renderComparison(comparison, plainStyle(70)).at(-1)).toContain('-400 ms')
+  expect(renderComparison(comparison, plainStyle(70)).at(-1)).toContain('-0.4 s')
 })

@@ -272,5 +272,5 @@ test('the membership chart follows the latest crash, which the survivors suspect
     ]),
   )
   expect(viewer.chart?.summary(viewer.at, 'n1')).toBe('n3 as its running peers see it: 2 suspect')
-  expect(getClusterStatus(viewer).agreement).toEqual({ kind: 'incomplete' })
+  expect(getClusterStatus(viewer).agreement).toEqual({ kind: 'agree' })
 })

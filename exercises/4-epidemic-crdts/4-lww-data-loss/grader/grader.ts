@@ -96,5 +96,8 @@ export default defineGrader({
   example,
   debrief,
   repairPlan: repairContexts,
-  playground: { readBeforeWrite: { readType: 'vv_read', field: 'context' } },
+  playground: {
+    readBeforeWrite: { readType: 'vv_read', field: 'context' },
+    setups: ['vv', 'lww'].map((mode) => ({ type: 'set_mode', mode })),
+  },
 })

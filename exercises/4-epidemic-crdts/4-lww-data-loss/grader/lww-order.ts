@@ -1,7 +1,7 @@
 // Replies don't reveal timestamps, so the order of two writes in lww mode is inferred from what their nodes had seen.
 import { maxBy, memoizePerRun, type Run } from '#checks'
 import { getStoreHistory, hasSeenWrite } from '#stores'
-import { createClockReader, getEpochMs, type TracePoint } from '#trace'
+import { createClockReader, type TracePoint } from '#trace'
 import { findOnlyWrite, getWrites, type Write } from './writes.ts'
 
 /** A program may step this far past any timestamp that it has seen. 4.3 has the same tolerance. */
@@ -23,8 +23,7 @@ export function overwrites(run: Run, write: Write, earlier: Write): boolean {
  */
 const getMaxTimestamps = memoizePerRun((run) => {
   const readClock = createClockReader(run.trace)
-  const readMaxClock = (node: string, point: TracePoint) =>
-    Math.floor(readClock(node, point)) - getEpochMs(run.plan) + logicalStepMs
+  const readMaxClock = (node: string, point: TracePoint) => Math.floor(readClock(node, point)) + logicalStepMs
   const maxTimestamps = new Map<Write, number>()
   const jumps = run.events('clock')
   for (const write of getWrites(run)) {

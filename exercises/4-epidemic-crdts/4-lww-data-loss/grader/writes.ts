@@ -1,9 +1,9 @@
 import { memoizePerRun } from '#checks'
 import { findVersionedWrites, type VersionedWrite } from '#stores'
-import { createClockReader, getEpochMs } from '#trace'
+import { createClockReader } from '#trace'
 import { indexWrites } from '../../../shared/stores.ts'
 
-/** `clock` is the node's clock when the write arrived, in ms since the start of the run. */
+/** `clock` is the node's clock when the write arrived, in ms, as `node.now()` returns it. */
 export type Write = VersionedWrite & { clock: number }
 
 /** All writes that weren't rejected, in order of arrival. */
@@ -12,7 +12,7 @@ export const getWrites = memoizePerRun((run) => {
   return findVersionedWrites(run).map(
     (write): Write => ({
       ...write,
-      clock: Math.floor(readClock(write.node, write.received)) - getEpochMs(run.plan),
+      clock: Math.floor(readClock(write.node, write.received)),
     }),
   )
 })

@@ -31,6 +31,7 @@ export function listCaptions(row: HistoryRow, table: History): string[] {
 function getGroupKey(event: HistoryEvent, { cellKind, nodes }: History): unknown {
   if (event.kind === 'change')
     return [event.gained, event.dropped, event.isReturn, event.isRepeat, event.keepsOthers, event.via]
+  if (event.kind === 'restamp') return [event.entries, event.from]
   if (event.kind === 'arrival') return [event.from, event.type]
   // Acks converge on one node, and other messages fan out from one.
   if (event.kind === 'send')
@@ -74,8 +75,14 @@ function describeGroup(
       return `${conjugate(receivers, 'receive')} ${quoteName(event.type)} from ${event.from}`
     }
     case 'restamp': {
-      const entries = listBriefly(event.entries.map((entry) => formatEntry(entry, table)))
-      return `${event.node} changes the version of ${entries}${event.from ? `, on hearing from ${event.from}` : ''}`
+      const names = new Set(event.entries.map((entry) => formatEntry(entry, table)))
+      const { length } = event.entries
+      const nodes = getNodes(group)
+      const action =
+        names.size < length
+          ? `${conjugate(nodes, 'keep')} ${length} versions`
+          : `${conjugate(nodes, 'change')} the version`
+      return `${action} of ${listBriefly([...names])}${event.from ? `, on hearing from ${event.from}` : ''}`
     }
     case 'explained':
       return describeExplainedEvent(event.event)
@@ -201,8 +208,9 @@ function describeSend(
   const senders = group.map(({ from }) => from)
   const receivers = listNodes(group.map(({ to }) => to))
   const sends = conjugate(senders, 'send')
-  // A ping or an ack matters because it arrives, whatever it carries.
-  if (table.model === 'membership') return `${sends} ${quoteName(body.type)} to ${receivers}`
+  // A ping or an ack matters because it arrives, whatever it carries. Siblings can't be counted in an unknown format.
+  if (table.model === 'membership' || table.hasSiblings)
+    return `${sends} ${quoteName(body.type)} to ${receivers}`
   // Several messages are only counted, because their fields may differ.
   const summary =
     group.length === 1 ? describeFields(body) : `${group.length} ${quoteName(body.type)} messages`

@@ -105,7 +105,7 @@ function describeError(errors: [ModelError, ...ModelError[]], nodes: string[], t
     case 'member':
       return `${names} should ${first.isAlive ? `list ${first.member} as alive` : `have dropped ${first.member}`}`
     case 'diverged':
-      return 'the nodes picked different winners'
+      return 'the replicas still differ'
   }
 }
 

@@ -9,6 +9,7 @@ import {
   isWrite,
   type Json,
 } from '../../../simulator/protocol/message.ts'
+import { isVersionVector } from '../../../simulator/protocol/version-vector.ts'
 import { describeFields, formatContents } from './fields.ts'
 import {
   conjugate,
@@ -79,8 +80,14 @@ function describeOutcome({ outcome, body, reply, clock }: RequestEvent): string 
 
 /** The request's caption already has the key. */
 function describeReply({ key: _, ...reply }: Body): string {
+  const { values } = reply
+  if (Array.isArray(values) && values.length > 0 && values.every(isSibling))
+    return `: returns ${listBriefly(values.map(({ value, vc }) => formatTableValue(value) + formatVersion(vc)))}`
   return hasFields(reply) ? `: returns ${describeFields(reply, { keepsEmpty: true })}` : ''
 }
+
+const isSibling = (item: Json): item is { value: Json; vc: Json } =>
+  isRecord(item) && 'value' in item && isVersionVector(item.vc)
 
 const hasFields = (body: Body) => Object.keys(body).some((name) => !isHeader(name))
 

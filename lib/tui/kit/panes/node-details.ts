@@ -1,6 +1,7 @@
 import { describeAbsence } from '../../../analysis/propagation/absence.ts'
 import { hasReplicaState, type NetworkView } from '../../../analysis/propagation/network-view.ts'
 import {
+  formatStored,
   getFirstAppearance,
   healthAt,
   isOrigin,
@@ -34,7 +35,9 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
     .toSorted((a, b) => rank(a) - rank(b))
     .flatMap((item) => item.replicas.slice(position, position + 1).map((replica) => ({ item, replica })))
   const held = replicas.filter(({ replica }) => replica.state !== 'absent')
-  const behind = replicas.filter(({ item, replica }) => !replica.isExpected && item.expected !== '')
+  const behind = replicas.filter(
+    ({ item, replica }) => !replica.isExpected && !item.isUndecided && item.expected !== '',
+  )
   const lacksSelected =
     selected &&
     !presenceAt(selected, node, at) &&
@@ -117,18 +120,20 @@ function describeLastRequest(operations: Operation[], node: string, at: number):
   ]
 }
 
-/** For example, `"x" = 3 (from n2, 120 ms)`. */
+/** For example, `"x" = 3 (from n2, 120 ms)`. Each sibling has its own source. */
 function describeReplica(
   { label, entries }: ComparedItem,
   { state, text, detail }: Replica,
   node: string,
   at: number,
 ): string {
-  const arrival = entries.map((entry) => presenceAt(entry, node, at)).findLast(Boolean)
-  const source =
-    arrival &&
-    `(${arrival.delivery ? `from ${arrival.delivery.src}` : 'local'}, ${formatExactTime(arrival.from)})`
-  return [label, text && `= ${text}`, state === 'suspect' && 'suspected', detail, source]
+  const held = entries.flatMap((entry) => {
+    const arrival = presenceAt(entry, node, at)
+    if (arrival === undefined) return []
+    const source = `(${arrival.delivery ? `from ${arrival.delivery.src}` : 'local'}, ${formatExactTime(arrival.from)})`
+    return text ? `${formatStored(entry)} ${source}` : source
+  })
+  return [label, text && '=', held.join(' and '), state === 'suspect' && 'suspected', detail]
     .filter(Boolean)
     .join(' ')
 }

@@ -47,3 +47,6 @@ export function getViewer({ table, viewer, at: position, isPlaying }: TablePlayb
   const to = times[Math.ceil(position)] ?? from
   return { ...viewer, isPlaying, timeline: buildTimeline(times), at: from + (to - from) * (position % 1) }
 }
+
+/** The last row that the table has revealed. */
+export const getCurrentRow = ({ table: { rows }, at }: TablePlayback) => rows[Math.floor(at)] ?? rows.at(-1)

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatOffset, formatSkew } from '../../../common/format.ts'
-import { findReadBeforeWrite } from '../../../playground/play/requests.ts'
+import { findReadBeforeWrite, listOtherSetups } from '../../../playground/play/requests.ts'
 import {
   describeAction,
   formatBody,
@@ -102,7 +102,15 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
     case 'request':
       return {
         title: `Send a request to ${node}`,
-        choices: listDefaultRequests(play).flatMap((body) => listRequestChoices(play, body)),
+        choices: [
+          ...listDefaultRequests(play).flatMap((body) => listRequestChoices(play, body)),
+          ...listOtherSetups(play.grader, play.plan).flatMap((body) =>
+            unlessChallenge({
+              label: `Replay this run with ${formatBody(body)} on every node`,
+              intent: send({ kind: 'play-setup', body }),
+            }),
+          ),
+        ],
       }
     case 'message':
       return {

@@ -1,3 +1,4 @@
+import { listItems } from '../../../render/viewer/viewer-actions.ts'
 import {
   bind,
   bindAction,
@@ -56,8 +57,8 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
   const nextValue = bind(
     'nextValue',
     send({ kind: 'play-value', by: 1 }),
-    'Follow the next value, or member in a chart',
-    !play.challenge && (play.viewer?.network.propagation.values.length ?? 0) > 1 ? 'follow' : undefined,
+    'Follow the next value or key, or member in a chart',
+    !play.challenge && play.viewer && listItems(play.viewer).length > 1 ? 'follow' : undefined,
   )
   const why = play.tab === 'Why' ? play.challenge?.result?.why : undefined
   if (why?.isZoomed) return { bindings: [...listZoomedKeys(send), ...appKeys] }

@@ -1,6 +1,6 @@
 import { UserError } from '../../../common/user-error.ts'
 import { completeRequest, findBrokenRule } from '../../../playground/challenges/rules.ts'
-import { listRequests, sendRequest } from '../../../playground/play/requests.ts'
+import { listRequests, replaceSetup, sendRequest } from '../../../playground/play/requests.ts'
 import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../../render/viewer/live-viewer.ts'
 import type { PlaybackAction } from '../../../render/viewer/playback.ts'
 import { cycle, reduceViewer } from '../../../render/viewer/viewer-actions.ts'
@@ -9,6 +9,7 @@ import { getActiveFaults } from '../../../rules/scenarios/active-faults.ts'
 import { applyAction, type LiveAction } from '../../../rules/scenarios/live-plan.ts'
 import { branchFromTrace } from '../../../rules/scenarios/messages.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
+import { isWrite } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -38,6 +39,7 @@ export type PlayAction =
   | { kind: 'play-feedback'; feedback: PlayFeedback }
   | { kind: 'play-act'; action: LiveAction }
   | { kind: 'play-send'; body: Body; readsFirst: boolean }
+  | { kind: 'play-setup'; body: Body }
   | { kind: 'play-picker'; picker: Picker | undefined }
   | { kind: 'play-program'; isReference: boolean }
   | { kind: 'play-pause' }
@@ -95,10 +97,16 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
         ? next
         : { ...next, feedback: { kind: 'acted', action: action.action } }
     }
-    case 'play-send':
-      return act(play, (plan) =>
+    case 'play-send': {
+      // A table that stayed on another key would hide the write.
+      const following =
+        viewer?.flow.value?.record && isWrite(action.body) ? { ...viewer, isFollowing: true } : viewer
+      return act({ ...play, viewer: following }, (plan) =>
         sendRequest(play.grader, plan, getSelectedNode(play), action.body, { readsFirst: action.readsFirst }),
       )
+    }
+    case 'play-setup':
+      return act(play, (plan) => replaceSetup(plan, action.body))
     case 'play-picker':
       return { ...play, picker: action.picker, waitedMs: 0, feedback: undefined }
     case 'play-pick-message':
@@ -142,7 +150,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       return { ...play, speed: Math.max(minSpeed, Math.min(maxSpeed, play.speed * 2 ** action.by)) }
     case 'play-node':
     case 'play-value': {
-      const kind = action.kind === 'play-node' ? 'node' : 'value'
+      const kind = action.kind === 'play-node' ? 'node' : 'item'
       return { ...play, viewer: viewer && reduceViewer(viewer, { kind, by: action.by }) }
     }
     case 'play-tab':

@@ -1,8 +1,9 @@
+import type { HistoryRow } from '../../../analysis/history/history.ts'
 import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { hasItemRows } from '../../../analysis/table/build-frame.ts'
 import { buildViewerHistory } from '../../../render/pictures/history/viewer-history.ts'
 import { hasHistory } from '../../../render/viewer/table-view.ts'
-import { cycle } from '../../../render/viewer/viewer-actions.ts'
+import { cycle, listItems } from '../../../render/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { Report } from '../../../report/report.ts'
 import { paneMargin } from '../../kit/components/pane.tsx'
@@ -29,7 +30,7 @@ import {
 } from '../../kit/keys/shared-bindings.ts'
 import { toRun } from '../../kit/panes/to-run.ts'
 import { listWhyKeys, listZoomedKeys } from '../../kit/panes/why.tsx'
-import { type ExampleState, getViewer } from '../../kit/store/example-state.ts'
+import { type ExampleState, getCurrentRow, getViewer } from '../../kit/store/example-state.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import type { AppStore } from '../../kit/store/store.ts'
 import { openStepper, type StepperState, stepperSlot } from '../stepper/state.ts'
@@ -173,16 +174,13 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
     network.propagation.nodes.length === 1 && 'This run has only one node.',
     bindPair('move', (by) => sendToRun({ kind: 'node', by }), 'node'),
   )
-  const subjects = viewer.chart ? network.propagation.nodes : network.propagation.values
+  const kind = getActiveTab(run) === 'Table' ? 'item' : 'value'
+  const values = kind === 'item' ? listItems(viewer) : network.propagation.values
+  const subjects = viewer.chart ? network.propagation.nodes : values
   const withValues = (binding: KeyBinding) =>
     unless(subjects.length <= 1 && 'This run has no other value.', binding)
   const nextValue = withValues(
-    bind(
-      'nextValue',
-      sendToRun({ kind: 'value', by: 1 }),
-      'Select the next value, or member in a chart',
-      'value',
-    ),
+    bind('nextValue', sendToRun({ kind, by: 1 }), 'Select the next value, or member in a chart', 'value'),
   )
   function listTableKeys(): KeyBinding[] {
     const isOverview = run.tableMode === 'overview' && hasReplicaState(network)
@@ -200,7 +198,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
     }
     // In a snapshot, the arrow keys always move between rows, and `v` between columns.
     if (!isOverview || !hasItemRows(network)) return [selectNode, nextValue, step]
-    return [withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')), nextNode, step]
+    return [withValues(bindPair('move', (by) => sendToRun({ kind, by }), 'row')), nextNode, step]
   }
   switch (getActiveTab(run)) {
     case 'Debrief':
@@ -239,18 +237,31 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
   }
 }
 
-/** Opens on the code of Why's selected event, or else at the clock. */
+/** Opens on the code of Why's selected event, on the table's current row, or else at the clock. */
 function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding {
   const tab = getActiveTab(run)
   const event = tab === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
-  const position = event?.calls?.[0] ?? event ?? { at: viewer.at, node: viewer.node }
   const example = runSlot.find(state)?.example
   const programFile = getReport(run)?.file ?? example?.program ?? own?.file
   const file = isProblemRun(run) ? undefined : programFile
   const title = `${run.task} This run, event by event`
-  const open = () =>
-    stepperSlot.push({ ...openStepper(title, toRun(viewer), file, position), bindEdit: own?.bindEdit })
+  function open() {
+    const row = tab === 'Table' ? findCurrentRow(run, viewer, state) : undefined
+    const position = event?.calls?.[0] ??
+      event ?? { at: (row ?? viewer).at, node: viewer.node, eventId: row?.eventId }
+    return stepperSlot.push({ ...openStepper(title, toRun(viewer), file, position), bindEdit: own?.bindEdit })
+  }
   return bind('open', open, 'Step through every message and line of this run', 'step through')
+}
+
+/** A history's last revealed row. Rows of one instant appear together, and then the blamed one is current. */
+function findCurrentRow(run: RunState, viewer: RunViewerState, { size }: AppState): HistoryRow | undefined {
+  const playback = getShownExample(run)?.playback
+  if (playback) return getCurrentRow(playback)
+  if (run.tableMode !== 'overview' || !hasHistory(viewer)) return undefined
+  const { rows } = buildViewerHistory(viewer, size.columns - paneMargin)
+  const last = rows.findLast(({ at }) => at <= viewer.at)
+  return rows.find(({ at, isBlamed }) => isBlamed && at === last?.at) ?? last
 }
 
 function listSeekActions(run: RunState, state: AppState): KeyBinding[] {

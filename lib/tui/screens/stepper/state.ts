@@ -48,7 +48,7 @@ export function openStepper(
     file,
     code: file === undefined ? { kind: 'absent', reason: '' } : { kind: 'loading', wanted },
     entries,
-    index: findEntry(entries, wanted),
+    index: findEntry(entries, wanted, source),
   }
 }
 
@@ -91,7 +91,7 @@ function reduceStepper(state: StepperState, action: StepperAction): StepperState
         ...state,
         code: { kind: 'recorded', calls },
         entries: withCode,
-        index: findEntry(withCode, code.wanted),
+        index: findEntry(withCode, code.wanted, source),
       }
     }
   }

@@ -20,7 +20,7 @@ import {
   scrollRows,
 } from '../../kit/keys/shared-bindings.ts'
 import { toRun } from '../../kit/panes/to-run.ts'
-import { getViewer, type TablePlayback } from '../../kit/store/example-state.ts'
+import { getCurrentRow, getViewer, type TablePlayback } from '../../kit/store/example-state.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { openStepper, stepperSlot } from '../stepper/state.ts'
 import { bindPage } from '../task/bindings.ts'
@@ -110,7 +110,9 @@ function bindStepper(table: TableState, playback: TablePlayback): KeyBinding {
   const title = `${table.request.task.number} This run, event by event`
   const open = () => {
     const viewer = getViewer(playback)
-    return stepperSlot.push(openStepper(title, toRun(viewer), getOwnFile(table), { at: viewer.at }))
+    return stepperSlot.push(
+      openStepper(title, toRun(viewer), getOwnFile(table), getCurrentRow(playback) ?? viewer),
+    )
   }
   return bind('open', open, 'Step through every message and line of this run', 'step through')
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { compareReplicas } from '../../../../lib/analysis/replicas/compare.ts'
 import {
   completeRequest,
   createChallengePlan,
@@ -12,6 +13,7 @@ import {
 } from '../../../../lib/playground/play/setup.ts'
 import { paintPlain } from '../../../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../../../lib/render/format/symbols.ts'
+import { listCaptions } from '../../../../lib/render/pictures/history/captions.ts'
 import { buildViewerHistory } from '../../../../lib/render/pictures/history/viewer-history.ts'
 import type { RunViewerState } from '../../../../lib/render/viewer/viewer-state.ts'
 import { getClockOffset } from '../../../../lib/rules/scenarios/active-faults.ts'
@@ -19,8 +21,11 @@ import { applyAction } from '../../../../lib/rules/scenarios/live-plan.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { listUnreadKeys } from '../../../../lib/simulator/trace/observed-keys.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { renderSelectedNode } from '../../../../lib/tui/kit/panes/node-details.ts'
 import { listActionLines } from '../../../../lib/tui/screens/playground/action-log.ts'
 import { listPlayTabs } from '../../../../lib/tui/screens/playground/state.ts'
+import localTombstones from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/tombstones-not-replicated.ts'
+import noTieBreaker from '../../../../solutions/4-epidemic-crdts/3-lww-kv/mistakes/no-tie-breaker.ts'
 import lww from '../../../../solutions/4-epidemic-crdts/3-lww-kv/solution.ts'
 import vectors from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
@@ -42,11 +47,15 @@ async function openStore(task: string, program: unknown, plan?: Plan) {
   await press(':advance')
   async function send(body: Body) {
     await press('enter', 'down', 'enter', 'end')
-    for (const key of [...Array<string>(60).fill('backspace'), ...JSON.stringify(body)]) session.press(key)
+    for (const key of [...Array<string>(70).fill('backspace'), ...JSON.stringify(body)]) session.press(key)
     await press('enter')
   }
-  const getCells = () => buildViewerHistory(play().viewer as RunViewerState, 76).rows.at(-1)?.cells ?? []
-  return { ...playground, send, getCells }
+  const getViewer = () => play().viewer as RunViewerState
+  const getHistory = () => buildViewerHistory(getViewer(), 76)
+  const getCells = () => getHistory().rows.at(-1)?.cells ?? []
+  const getFirstItem = () => compareReplicas(getViewer().network, getViewer().at).items[0]
+  const passDeadline = () => press(...Array<string>(6).fill(':advance'))
+  return { ...playground, send, getViewer, getHistory, getCells, getFirstItem, passDeadline }
 }
 
 describe('a key that the user chose', async () => {
@@ -125,6 +134,86 @@ it('adds a sibling with a blind write, and replaces both after a read', async ()
   await press('enter', 'down', 'down', 'enter')
   expect(listVersions()).toEqual([{ c4: 1, c5: 2 }])
   expect(listActionLines(play(), theme).at(-1)).toContain('"context":{"c4":1,"c5":1}')
+})
+
+it("makes a sibling with the first write at n1, and loses a write once it's replayed in lww mode", async () => {
+  const { press, getCells, getFirstItem, agreement } = await openStore('4.4', vectors)
+  const listValues = () => getCells()[0]?.entries.map(({ value }) => value)
+  await press('enter', 'enter', ':advance')
+  expect([listValues(), getFirstItem()?.notice]).toEqual([[1, 2], undefined])
+  await press('enter', 'end', 'enter')
+  expect([listValues(), agreement().kind]).toEqual([[2], 'agree'])
+  expect(getFirstItem()?.notice).toBe('Lost write: x = 1 (n1) lost to the concurrent write 2 (n1)')
+  await press('enter', 'down', 'down', 'enter', ':advance')
+  expect([listValues(), getFirstItem()?.notice]).toEqual([[3], undefined])
+})
+
+it('keeps the vectors of siblings with equal values', async () => {
+  const { press, send, getCells, agreement } = await openStore('4.4', vectors)
+  const listVersions = () => getCells()[0]?.entries.map(({ version }) => version)
+  await send({ type: 'vv_write', key: 'x', value: 1, context: {} })
+  expect([listVersions(), agreement().kind]).toEqual([[{ c4: 1 }, { c5: 1 }], 'differ'])
+  await send({ type: 'vv_write', key: 'x', value: 1, context: { c4: 1 } })
+  await press(':advance')
+  expect([listVersions(), agreement().kind]).toEqual([[{ c4: 1, c5: 2 }], 'agree'])
+})
+
+it('names each sibling, with its own source', async () => {
+  const { press, send, getViewer, getHistory } = await openStore('4.4', vectors)
+  await press('enter', 'enter')
+  await send({ type: 'vv_read', key: 'x' })
+  const history = getHistory()
+  expect(history.rows.flatMap((row) => listCaptions(row, history)).at(-1)).toContain(
+    'returns 1 {c4:1}, 2 {c5:1}',
+  )
+  expect(renderSelectedNode(getViewer(), { ...theme, width: 200 }).join()).toMatch(
+    /1 \(from c4.* and 2 \(from c5/,
+  )
+})
+
+it("agrees on a fast clock's write, and says that a restarted node's write lost to it", async () => {
+  const { press, agreement, getFirstItem, passDeadline } = await openStore('4.3', lww)
+  await press(':skew', 'enter', 'enter', 'enter', ':advance', 'down', 'x', 'x', 'enter', 'enter')
+  await passDeadline()
+  expect(agreement().kind).toBe('agree')
+  expect(getFirstItem()).toMatchObject({
+    expected: '2',
+    expectedCount: 3,
+    notice: 'Lost write: x = 3 (n2) lost to the older write 2 (n1, clock +60 s)',
+  })
+})
+
+it('marks a store without a tie-breaker', async () => {
+  const { press, send, agreement, getFirstItem, passDeadline } = await openStore('4.3', noTieBreaker)
+  for (const node of ['n1', 'n2']) {
+    await send({ type: 'kv_merge', entries: { x: { value: node, ts: 500, node } } })
+    await press('down')
+  }
+  await passDeadline()
+  expect([agreement().kind, getFirstItem()?.marked?.mark]).toEqual(['differ', 'diverged'])
+})
+
+it.each([
+  ['wrong', []],
+  ['diverged', ['x', 'x', ':advance', ':advance']],
+])("marks a set that doesn't replicate tombstones as %s, after the keys %j", async (mark, keys) => {
+  const { press, send, agreement, getFirstItem, passDeadline } = await openStore('4.2', localTombstones)
+  await press(...keys)
+  await send({ type: 'remove', element: 1 })
+  await passDeadline()
+  expect([agreement().kind, getFirstItem()?.marked?.mark]).toEqual(['differ', mark])
+})
+
+it('follows the next key with v, and then the key of a new write', async () => {
+  const { press, send, getHistory } = await openStore('4.3', lww)
+  for (const key of ['x', 'y', 'name']) await send({ ...writeName, key })
+  await press(':advance')
+  for (const key of ['x', 'y', 'name', 'x']) {
+    await press('v')
+    expect(getHistory().subject).toEqual({ kind: 'key', key })
+  }
+  await send({ ...writeName, value: 'bob' })
+  expect(getHistory().subject).toEqual({ kind: 'key', key: 'name' })
 })
 
 it('has short timestamps, and never sets a clock below zero', async () => {

@@ -1,0 +1,72 @@
+// The timestamps and vectors that a store's reads returned.
+
+import { memoizeFold } from '../../rules/checks/memoize-per-run.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
+import { areVectorsEqual, dominates, formatVector } from '../../simulator/protocol/version-vector.ts'
+import type { StoredVersion, TraceEvent } from '../../simulator/trace/event.ts'
+import type { Moment } from './model.ts'
+
+/** One version of an entry, and each time that a node's reads began to return it. */
+type SeenVersion = { entry: Value; version: StoredVersion | undefined; reads: { node: string; at: number }[] }
+
+/** From the simulated time `at`, a node returned an entry with the versions that `text` identifies. */
+type Reading = { at: number; text: string }
+
+const indexVersions = memoizeFold(() => {
+  const byKey = new Map<string, Map<string, SeenVersion>>()
+  const readings = new Map<string, Reading[]>()
+  function append(event: TraceEvent): void {
+    if (event.kind !== 'learn' && event.kind !== 'restamp') return
+    const { node, at, value: entry } = event
+    const key = String(event.record?.key)
+    const ofKey = byKey.get(key) ?? new Map<string, SeenVersion>()
+    byKey.set(key, ofKey)
+    const ids: string[] = []
+    for (const version of event.siblingVersions ?? [event.version]) {
+      const id = `${entry} ${typeof version === 'object' ? formatVector(version) : version}`
+      if (!ofKey.has(id)) ofKey.set(id, { entry, version, reads: [] })
+      ofKey.get(id)?.reads.push(event)
+      ids.push(id)
+    }
+    const own = readings.get(`${node} ${entry}`) ?? []
+    own.push({ at, text: ids.sort().join() })
+    readings.set(`${node} ${entry}`, own)
+  }
+  return { append, read: () => ({ byKey, readings }) }
+})
+
+/** The latest reading of each of these entries on the node. */
+export function listReadings({ network, at }: Moment, node: string, entries: { value: Value }[]): Reading[] {
+  const { readings } = indexVersions(network)
+  return entries.flatMap(
+    ({ value }) => readings.get(`${node} ${value}`)?.findLast((reading) => reading.at <= at) ?? [],
+  )
+}
+
+/**
+ * The entries that a key must converge to, whatever the faults and requests were. A correct node gives up a version only
+ * for a newer one, so these are the newest that any node has returned since it last crashed. Undefined if the reads
+ * don't prove it, because they have no versions, or two values tie.
+ */
+export function findNewestEntries({ network, at }: Moment, key: string): Value[] | undefined {
+  const getCrashTime = (node: string) =>
+    network.propagation.health.get(node)?.findLast((change) => change.state === 'down' && change.at <= at)
+      ?.at ?? -Infinity
+  let newest: { entry: Value; version: StoredVersion }[] = []
+  for (const { entry, version, reads } of indexVersions(network).byKey.get(key)?.values() ?? []) {
+    if (!reads.some((read) => read.at <= at && read.at > getCrashTime(read.node))) continue
+    if (version === undefined) return undefined
+    if (newest.some((other) => isNewer(other.version, version))) continue
+    newest = [...newest.filter((other) => !isNewer(version, other.version)), { entry, version }]
+  }
+  const hasTie = newest.some((a) => newest.some((b) => a !== b && isTie(a.version, b.version)))
+  return hasTie || newest.length === 0 ? undefined : newest.map(({ entry }) => entry)
+}
+
+function isNewer(a: StoredVersion, b: StoredVersion): boolean {
+  return typeof a === 'object' && typeof b === 'object' ? dominates(a, b) : a > b
+}
+
+function isTie(a: StoredVersion, b: StoredVersion): boolean {
+  return typeof a === 'object' && typeof b === 'object' ? areVectorsEqual(a, b) : a === b
+}
