@@ -6,7 +6,7 @@ export const mistakes: Mistake[] = [
     slug: 'missing-in-reply-to',
     title: "The reply doesn't name its request",
     cause:
-      "node.send doesn't link the message to a request. " +
+      "The message's in_reply_to is missing or wrong. If you use node.send, it doesn't set that field. " +
       'A client can have several requests pending, so it ignores messages without the right in_reply_to.',
     fix: "Return { type: 'echo_ok', echo } from the handler: in_reply_to is filled in with the request's msg_id.",
     *evidence(run) {

@@ -41,10 +41,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'newest-only',
-    title: 'Only the newest values are gossiped',
+    title: 'Gossip leaves out an older value',
     cause:
-      'Each round carries only the latest value, or the latest few. ' +
-      'Older values are never resent, so a node that missed one never gets it.',
+      'The node keeps sending its newest value, but not an older one that a peer lacks. ' +
+      'Perhaps each round carries only the latest few values, or a filter drops this one.',
     fix: 'Check that each round carries all known values, or all values that the neighbor may lack.',
     reasons: missedDeadline,
     /** Until the end, a node kept sending its newest value, even to a peer that lacked an older one. */

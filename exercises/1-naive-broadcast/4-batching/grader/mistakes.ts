@@ -41,13 +41,13 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'stale-timer-handle',
-    title: 'The flush timer is never restarted',
+    title: 'The timer stops flushing the buffer',
     cause:
-      'The node stops starting timers, so later values wait until the buffer fills. ' +
+      'A timer flushes the first values, but later values stay in the buffer. ' +
       'Usually a variable still holds the old timer, so the node assumes that a timer is running.',
     fix:
-      'Check that every flush, whether from the timer or from a full buffer, clears the variable that holds the timer, ' +
-      'so that the next value starts a new one.',
+      'Check that a value that enters an empty buffer starts a new timer. ' +
+      'If a variable holds the timer, clear it on every flush, including when the buffer is full.',
     *evidence(run) {
       const stuck = findOverdueValues(run).filter(({ lastTimerFlush }) => lastTimerFlush)
       if (stuck.every(({ flush }) => flush)) return

@@ -17,7 +17,7 @@ export const mistakes: Mistake[] = [
     slug: 'blocks-until-acked',
     title: 'The reply waits for unreachable neighbors',
     cause:
-      'The "broadcast" handler waits for every neighbor to ack the value, but acks can\'t cross a partition.',
+      'The "broadcast" handler probably waits for its neighbors to ack the value, but acks can\'t cross a partition.',
     fix: 'Reply as soon as the value is stored locally. Replicate in the background, without blocking the handler.',
     /** A missing reply counts only if other writes got prompt replies; otherwise the handler may never reply at all. */
     *evidence(run) {
@@ -44,7 +44,7 @@ export const mistakes: Mistake[] = [
     title: 'Retry storm',
     cause:
       "Retries flood the partitioned link with messages that can't arrive. " +
-      'Either the interval is too short, or the node keeps starting new timers.',
+      'Usually the interval is too short, or the node keeps starting new timers.',
     fix:
       'If the retry interval is under 500 ms, raise it. ' +
       'If each value or failed attempt starts a timer, use one timer per neighbor instead.',

@@ -13,8 +13,8 @@ export const mistakes: Mistake[] = [
     slug: 'fanout-exceeds-peers',
     title: 'Crash when the fanout exceeds the peer count',
     cause:
-      'The node tries to select `fanout` peers, even when fewer are available. ' +
-      'It either picks from an empty array or loops forever looking for another distinct peer.',
+      'The node probably tries to select `fanout` peers, even when fewer are available. ' +
+      'It may pick from an empty array, or loop forever looking for another distinct peer.',
     fix: 'Select min(fanout, number of candidates) peers. For example, shuffle the candidates and call slice(0, fanout).',
     explainsCrashes: true,
     /** The program failed on a value for which it had too few peers, after relaying another one correctly. */
@@ -39,7 +39,7 @@ export const mistakes: Mistake[] = [
     slug: 'samples-with-replacement',
     title: 'The same peer is picked twice',
     cause:
-      'A picked peer stays in the candidate list, or is listed twice, so it can come up again. ' +
+      'Usually a picked peer stays in the candidate list, or is listed twice, so it can come up again. ' +
       'With fanout 2, the value is then sent to only one node.',
     fix:
       'Check that you sample without replacement: ' +
@@ -97,7 +97,7 @@ export const mistakes: Mistake[] = [
     slug: 'biased-shuffle',
     title: 'Biased sampling',
     cause:
-      "The draw isn't fair: every node picks the same array positions more often than others. " +
+      "The draw isn't fair: nodes pick some array positions more often than others. " +
       'Common causes are sorting with a random comparator, ' +
       'a shuffle that swaps each element with any index (or never with itself), ' +
       'and rounding a random number to the nearest index, which halves the probability of the first and last index.',

@@ -61,7 +61,7 @@ export const mistakes: Mistake[] = [
   {
     slug: 'stale-digest',
     title: 'Stale digest',
-    cause: 'The cached digest is updated on broadcast, but not when values arrive from a peer.',
+    cause: "Values from peers don't change the digest. Usually it's cached, and only a broadcast updates it.",
     fix: 'Check that a value from a peer updates or invalidates the digest, as a value from a client does.',
     reasons: ['digest-collision', 'unstable-digest'],
     /** A node with values only from peers still had the empty set's digest, although digests otherwise vary. */
@@ -87,9 +87,9 @@ export const mistakes: Mistake[] = [
     slug: 'duplicates-change-digest',
     title: 'Duplicates change the digest',
     cause:
-      'The node updates its digest even for a value it already has. ' +
-      'An XOR-based digest then loses the value, while a sum-based digest counts it twice.',
-    fix: "Check that the digest is updated only for a value that the node didn't already have.",
+      'The digest changes when the node receives a value that it already has. ' +
+      'An XOR-based digest then loses the value, while a sum or a hashed array counts it twice.',
+    fix: 'Check that a value that the node already has is neither stored again nor added to the digest.',
     reasons: ['unstable-digest'],
     /** Equal sets had different digests only where a node received a value twice. */
     *evidence(run) {
@@ -103,7 +103,7 @@ export const mistakes: Mistake[] = [
     slug: 'always-full-state',
     title: 'Full state in every exchange',
     cause:
-      'The node sends all its values before comparing digests, so converged nodes keep sending their full state.',
+      'The node starts each exchange by sending all or most of its values, even after the nodes have converged.',
     fix: 'Check that an exchange starts with only the digest, and that values follow only if the reply reports a mismatch.',
     reasons: ['idle-traffic-too-high'],
     /** Only timers count, because values sent in a response could be due to a wrong digest. */

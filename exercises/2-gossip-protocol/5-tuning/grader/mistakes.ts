@@ -11,11 +11,11 @@ export const mistakes: Mistake[] = [
   divisionByZero(ratio),
   {
     slug: 'unbatched-flooding',
-    title: 'Unbatched flooding',
+    title: "Values aren't batched",
     cause:
-      'Each node immediately forwards every new value to all its neighbors. ' +
-      'In a topology with cycles, most of those messages are duplicates, and acks double the cost.',
-    fix: 'Let values wait for the next gossip round, so that one message carries many, or forward them along a tree.',
+      'Values travel one per message, over more links than a tree needs. ' +
+      'Usually each node floods a new value to all its neighbors as soon as it arrives.',
+    fix: 'Send a peer one message per gossip round, with all the waiting values in it, or forward values along a tree.',
     reasons: ['too-many-messages'],
     /** Values traveled one per message, over far more links than a spanning tree has. Retries on a link count once. */
     *evidence(run) {
@@ -41,10 +41,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'excessive-hop-delay',
-    title: 'Too much delay per hop',
+    title: 'A node is slow to forward a value',
     cause:
-      'The value waits for a gossip timer or a batch at each hop. That wait adds to 100 ms of network latency per hop.',
-    fix: 'Shorten the wait, or raise the fanout so that each peer is picked sooner. Both cost messages, so check the budget.',
+      'The value waits at a node, usually for a gossip timer or a batch. Each wait adds to 100 ms of network latency per hop.',
+    fix: 'Shorten the wait, or raise the fanout so that values spread in fewer rounds. Both cost messages, so check the budget.',
     reasons: ['latency-too-high'],
     /** The slowest value waited at a hop. If most peers had been sent it by then, one was skipped rather than delayed. */
     *evidence(run, finding) {

@@ -36,7 +36,7 @@ export const mistakes: Mistake[] = [
       'Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
     fix:
       'Check that the tree comes from node.nodeIds, ' +
-      'that a node lists its parent as well as its children, and that the two formulas agree.',
+      'that a node lists its parent as well as its children, and that each child computes the right parent.',
     reasons: ['asymmetric-edge'],
     *evidence(run, finding) {
       const overlay = getReportedNeighbors(run)
@@ -67,8 +67,7 @@ export const mistakes: Mistake[] = [
   {
     slug: 'chain-overlay',
     title: 'The tree is a chain',
-    cause:
-      'Each node forwards values to the adjacent nodes in the list, which forms the deepest possible tree.',
+    cause: 'No node has more than two neighbors, so the nodes form a line, the deepest possible tree.',
     fix: `Give each node at least two children. ${binaryTreeAdvice}`,
     reasons: ['diameter-too-large'],
     *evidence(run, finding) {

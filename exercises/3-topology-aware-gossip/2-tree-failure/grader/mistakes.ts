@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
     slug: 'one-pending-per-neighbor',
     title: "A value isn't acked if a later one overlaps it",
     cause:
-      "A second value overwrites the record of the first, so the node ignores the first value's ack, and never acks or repairs that value.",
+      'The node receives every ack for the first value, but never sends its own. The second value probably overwrites the record of the first.',
     fix: 'Check that pending acks are tracked by neighbor and value, not by neighbor alone.',
     reasons: ['missing-ack', 'late-ack', 'off-tree-edge', 'too-many-messages'],
     /** A node had every ack for a value, but acked only the later value that it sent on the same link. */
@@ -45,11 +45,11 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'no-fallback',
-    title: 'No fallback runs in time',
+    title: 'No fallback is sent in time',
     cause:
-      'No node reacts to an overdue ack. ' +
+      'No node sends the value directly when an ack is overdue. ' +
       'Perhaps no node waits for acks, the timeout is too long or never fires, ' +
-      'or one ack ends the wait for all the others.',
+      'one ack ends the wait for all the others, or the fallback finds no targets.',
     fix:
       'Check that a short timer runs until every expected ack has arrived, ' +
       'and that on a timeout it sends the value to the nodes that may have missed it.',
@@ -88,7 +88,7 @@ export const mistakes: Mistake[] = [
     slug: 'fallback-skips-nodes',
     title: 'The fallback skips some of the nodes that are cut off',
     cause:
-      'The node miscalculates which nodes missed the value. ' +
+      'The node probably miscalculates which nodes missed the value. ' +
       'It may go only one level past the crashed node, ' +
       "or assume that the crashed node is a child when it's the parent.",
     fix: 'Check that it reaches every node behind the crashed one, however deep, even if the crashed node is the parent.',

@@ -19,7 +19,7 @@ export const mistakes: Mistake[] = [
     slug: 'stops-gossiping-old-values',
     title: 'Old values are no longer gossiped',
     cause:
-      'The node stops gossiping a value once it is old, has been sent, or no longer fits in a batch. ' +
+      'The node stops gossiping a value, perhaps because it is old, has been sent, or no longer fits in a batch. ' +
       'If a fault made a peer miss that value, the peer never receives it.',
     fix: 'Check that no age, send count or batch size keeps a value out of gossip while a peer may still lack it.',
     *evidence(run, finding) {

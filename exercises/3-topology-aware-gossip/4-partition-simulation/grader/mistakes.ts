@@ -11,7 +11,7 @@ export const mistakes: Mistake[] = [
     slug: 'blocklist-not-replaced',
     title: "A new blocklist doesn't replace the old one",
     cause:
-      'The node extends its blocklist, or ignores an empty list, so peers stay blocked until a "heal" request arrives.',
+      'A peer stays blocked although the new list omits it. The node may extend its blocklist, or ignore an empty list.',
     fix: 'Check that every "partition" request replaces the whole blocklist, even if the new list is empty.',
     reasons: ['cluster-not-converged', 'group-not-converged'],
     /** After a `partition` request unblocked a peer, the node still blocked it in both directions. */
@@ -66,8 +66,8 @@ export const mistakes: Mistake[] = [
     slug: 'replies-bypass-blocklist',
     title: 'RPC replies bypass the blocklist',
     cause:
-      "The handlers check the blocklist, but the code that awaits node.rpc doesn't. " +
-      'If a peer is blocked while its reply is in flight, the node still accepts that reply.',
+      'The node stores values from the replies of blocked peers. ' +
+      "A peer can be blocked while its reply is in flight, so a check before node.rpc isn't enough.",
     fix: 'Check the blocklist when a reply arrives. You can do this in node.filter, which sees replies as well as requests.',
     reasons: ['accepted-blocked-message'],
     *evidence(run) {
@@ -88,7 +88,7 @@ export const mistakes: Mistake[] = [
     title: "Old values aren't resent after the partition heals",
     cause:
       'The node forwards a value only while it is new. ' +
-      'Its anti-entropy is missing, never runs or is far too slow, ' +
+      'Perhaps its anti-entropy is missing, never runs or is far too slow, ' +
       "so the two sides don't compare state after the partition heals.",
     fix: 'Check that each node exchanges its state, or a digest of it, with every unblocked peer about every 500 ms.',
     reasons: ['cluster-not-converged', 'group-not-converged'],
