@@ -17,15 +17,17 @@ export const dataMistakes = {
   },
   falsy: {
     slug: 'drops-falsy-values',
-    title: 'Falsy values are lost',
-    cause: 'A truthiness test, such as "if (value)" or "value || …", rejects 0, "", false and null.',
+    title: 'A falsy value is mishandled',
+    cause:
+      'The usual reason is a truthiness test, such as "if (value)" or "value || …", which rejects 0, "", false and null.',
     fix: 'This value is falsy, so `if (value)` and `||` take it for missing. Test with `has()` or `=== undefined`.',
     exampleTask: '0.1',
   },
   coerced: {
     slug: 'type-coercion',
     title: 'Numbers and strings are mixed up',
-    cause: 'Values are used as object keys or converted to strings, so 1 and "1" collide.',
+    cause:
+      '1 and "1" are different values. They collide if the program converts one to the other, as an object key does.',
     fix: 'Object keys, String(), Number(), join() and == mix up numbers and strings. Use a Map or a Set, JSON.stringify and ===.',
     exampleTask: '1.1',
   },
@@ -39,21 +41,22 @@ export const dataMistakes = {
   },
   punctuated: {
     slug: 'unescaped-separator',
-    title: 'A separator or escape breaks an encoding',
-    cause: 'Keys or values are joined into a string and split again, but they can contain any character.',
+    title: 'Punctuation or whitespace is mishandled',
+    cause:
+      'Keys and values can contain any character. The program may join them into a string and split it again, or trim them.',
     fix: 'Send arrays and objects, or use JSON.stringify, so that a string can contain any character.',
     exampleTask: '4.1',
   },
   structured: {
     slug: 'inspects-stored-values',
-    title: 'Arrays and objects are changed',
-    cause: 'The program merges, flattens or looks inside a value that it should only store.',
+    title: 'An array or object is mishandled',
+    cause: 'The program may merge or flatten a value that it should only store, or compare it by reference.',
     fix: 'Store and replace the value as a whole, and compare it by its contents.',
     exampleTask: '4.3',
   },
   numeric: {
     slug: 'narrowed-numbers',
-    title: 'Only small positive integers work',
+    title: 'A negative, fractional or large number is mishandled',
     cause: 'A value can be negative, fractional or larger than 32 bits.',
     fix: 'Follow this number through your code, and find where it changes or loses precision.',
     exampleTask: '4.1',
@@ -61,7 +64,7 @@ export const dataMistakes = {
   reserved: {
     slug: 'value-as-marker',
     title: 'A value is taken for an ID or a marker',
-    cause: 'Values share a collection or a field with node IDs, or with markers such as "null".',
+    cause: 'Values may share a collection or a field with node IDs, or with markers such as "null".',
     fix: 'Keep keys and values apart from node IDs and markers, in their own collections and fields.',
     exampleTask: '4.1',
   },

@@ -8,13 +8,15 @@ export type RatioSpec = { requestType: string; ratioField: string; denominatorTy
 
 export const divisionByZero = ({ requestType, ratioField: field, denominatorType }: RatioSpec): Mistake => ({
   slug: 'division-by-zero',
-  title: 'Division by zero in a metric',
+  title: "A metric isn't a finite number",
   cause:
-    "The node divides by its number of client writes, which is zero at first. JSON can't represent the result.",
-  fix: 'Report 0 until the node has received a client write.',
+    'The node may divide by its number of client writes, which is zero at first. ' +
+    'Arithmetic on undefined also gives NaN. ' +
+    "JSON can't represent NaN or Infinity.",
+  fix: 'If it divides by the number of client writes, report 0 until the first one. Otherwise, look for an undefined operand.',
   exampleTask: '2.5',
   explainsCrashes: true,
-  /** Detects a ratio that came out as NaN or Infinity because its denominator was still zero. */
+  /** Detects a ratio that came out as NaN or Infinity while its denominator was still zero. */
   *evidence({ trace, index }) {
     const { end } = trace
     for (const operation of index.operations) {

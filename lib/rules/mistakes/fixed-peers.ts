@@ -12,7 +12,7 @@ export const fixedPeers: Mistake = {
   slug: 'fixed-peers',
   title: 'Some peers are never selected',
   cause:
-    'The node takes the first few peers in its list, samples them only once, or samples from just part of the list. ' +
+    'The node may take the first few peers in its list, sample them only once, or sample from just part of the list. ' +
     'Look for a shuffle whose result is unused, or a random index that never reaches the last peer. ' +
     'A node that no peer selects never receives gossip.',
   fix: 'Check that the peers you send to are the result of a new random sample, and that the sample can include every peer.',

@@ -5,11 +5,11 @@ import type { Run } from '../checks/run.ts'
 /** A common bug that can be recognized from a trace. */
 export type Mistake = {
   slug: string
-  /** What was observed. A trace rarely tells missing code from broken code. */
+  /** What the detector saw. If that is only a symptom, name the symptom: a trace rarely tells missing code from broken code. */
   title: string
-  /** What the code probably does. Unlike the evidence, this may be a guess. */
+  /** Why it happens. If another bug could give the same trace, offer the usual reason as a possibility ("may"). */
   cause: string
-  /** Things to check. A short report has three rows for this and the title. */
+  /** Things to check, with "if" before code that the program may not have. A short report has three rows for this and the title. */
   fix: string
   /** For a mistake that several tasks share, the task that has its example program. */
   exampleTask?: string

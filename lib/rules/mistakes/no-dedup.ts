@@ -10,7 +10,7 @@ export const noDedup: Mistake = {
   cause:
     'The node forwards a value that it already has, so each repeat spreads again, ' +
     'and can loop forever around a cycle. ' +
-    'Its deduplication is missing, comes too late, or forgets values.',
+    'Its deduplication may be missing, come too late, or forget values.',
   fix: "Forward a value only if it isn't in a set of seen values. Add it before sending it, and never remove it.",
   exampleTask: '1.1',
   /**

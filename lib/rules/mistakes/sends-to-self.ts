@@ -5,7 +5,7 @@ import type { Mistake } from './mistake.ts'
 export const sendsToSelf: Mistake = {
   slug: 'sends-to-self',
   title: 'A node sends messages to itself',
-  cause: 'The node takes its peers from a list that includes itself, such as node.nodeIds.',
+  cause: 'The node may take its peers from a list that includes itself, such as node.nodeIds.',
   fix: "Check that the list from which you choose peers doesn't contain node.id.",
   exampleTask: '1.3',
   *evidence({ index }) {

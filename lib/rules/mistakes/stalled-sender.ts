@@ -22,12 +22,11 @@ type Stall = { last: SentMessage; ignored: EventOf<'learn'>; text: string }
  */
 export const stalledSender: Mistake = {
   slug: 'stalled-sender',
-  title: 'A node stopped making progress',
+  title: 'A node stopped sending or resending values',
   cause:
-    'The loop that sends or resends values is blocked or has ended. ' +
-    'Look for a send on a full channel or queue, a wait for a reply without a timeout, ' +
-    'or a timer that is canceled or not rescheduled.',
-  fix: 'Check that its send loop never blocks on a full queue or a lost reply, and that it always schedules its next round.',
+    'The code that sends values may have stopped running. ' +
+    'Look for a timer that is canceled or not rescheduled, or a wait that never ends.',
+  fix: 'Check that its timer repeats, and is never canceled. If it waits for anything between rounds, add a timeout.',
   exampleTask: '1.5',
   needsExactTiming: true,
   *evidence(run, finding) {

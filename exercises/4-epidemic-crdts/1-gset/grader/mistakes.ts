@@ -30,10 +30,9 @@ export const mistakes: Mistake[] = [
   { ...noDedup, reasons: ['capped'] },
   {
     slug: 'merge-not-gossiped',
-    title: 'Merged elements are not gossiped',
+    title: "Merged elements don't spread",
     cause:
-      'The replica gossips elements from "add" requests but not from "merge" requests. ' +
-      'A merged element may therefore never reach the other replicas.',
+      'The replica may gossip only the elements from "add" requests, so those from "merge" requests never reach the other replicas.',
     fix: 'Check that gossip includes the elements from both "add" and "merge" requests.',
     *evidence(run) {
       const example = [...run.replicas.stored].find((value) => hasSpread(run, value))
@@ -56,7 +55,7 @@ export const mistakes: Mistake[] = [
     slug: 'unnumbered-acks',
     title: 'Acks have no sequence number',
     cause:
-      "A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, it's never resent.",
+      'A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, the node may never resend it.',
     fix:
       'Number each batch and echo the number in its ack. ' +
       "Ignore acks that don't match the pending batch. " +

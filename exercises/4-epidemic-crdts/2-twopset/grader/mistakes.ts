@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
     slug: 'no-tombstones',
     title: 'Gossip restores removed elements',
     cause:
-      'The node deletes the element without keeping a tombstone, or lets any incoming copy overwrite the tombstone. ' +
+      'The node may keep no tombstone, or ignore or delete it when a copy of the element arrives. ' +
       'Old gossip then looks like a new add.',
     fix: 'Check that a remove leaves a tombstone, that no merge or add deletes it, and that it hides the element from then on.',
     *evidence(run) {
@@ -35,7 +35,7 @@ export const mistakes: Mistake[] = [
     slug: 'tombstones-absent-element',
     title: 'Removing an absent element leaves a tombstone',
     cause:
-      'The "remove" handler writes the tombstone without first checking that the element is present, so a later add has no effect.',
+      'The "remove" handler probably writes the tombstone even if the element is absent, so a later add has no effect.',
     fix: 'Check that "remove" changes nothing if the element is absent, and throws node.error(20, …).',
     *evidence(run) {
       for (const { operation: add, value, removes } of findBlockedAdds(run)) {
@@ -59,8 +59,9 @@ export const mistakes: Mistake[] = [
     slug: 'add-clears-tombstone',
     title: 'Add restores removed elements',
     cause:
-      'The "add" handler deletes the local tombstone. Other replicas keep theirs, so their gossip removes the element again.',
-    fix: 'In the "add" handler, change only the add set. Tombstones are permanent; re-adding needs a different CRDT.',
+      'The "add" handler may delete or ignore the local tombstone. ' +
+      'If other replicas keep theirs, their gossip removes the element again.',
+    fix: 'Check that "add" neither deletes nor ignores a tombstone. Tombstones are permanent; re-adding needs a different CRDT.',
     *evidence(run) {
       for (const { node, value, removal, reappearance } of findPromptResurrections(run)) {
         if (removal.kind !== 'forget' || run.triggerOf(reappearance).body?.type !== 'add') continue
@@ -76,9 +77,9 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'drops-early-tombstones',
-    title: 'Early tombstones are dropped',
+    title: 'Early tombstones have no effect',
     cause:
-      'The "merge" handler discards tombstones for elements that the node hasn\'t seen yet. ' +
+      'The "merge" handler may discard tombstones for elements that the node hasn\'t seen yet. ' +
       'If a removal arrives before the matching addition, the element appears anyway.',
     fix: "Check that a merge keeps every tombstone in remove_set, even if its element hasn't arrived yet.",
     *evidence(run) {
@@ -104,9 +105,8 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'tombstones-not-replicated',
-    title: 'Tombstones are not replicated',
-    cause:
-      "The node either doesn't gossip tombstones or ignores them when merging. As a result, removals never reach other nodes.",
+    title: "Removals don't spread",
+    cause: 'The node may leave tombstones out of its gossip, or the receiver may not apply them.',
     fix: 'Check both ends: gossip must include the tombstones, and the receiver must add them to its own.',
     *evidence(run) {
       if (!run.events('learn').some((event) => run.triggerOf(event).kind === 'node')) return

@@ -25,12 +25,12 @@ const rulesWithoutTieBreaker: MergeRule[] = [(a, b) => a.ts > b.ts, (a, b) => a.
 export const mistakes: Mistake[] = [
   {
     slug: 'lost-epsilon',
-    title: 'Timestamp increment is missing or lost to rounding',
+    title: 'A write reuses the stored timestamp',
     cause:
       'The node gives a new write the same timestamp as the entry that it should replace. ' +
       'Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, ' +
       'so adding 1e-9 or Number.EPSILON has no effect.',
-    fix: 'To beat a stored timestamp, add at least a microsecond (1e-6) to it.',
+    fix: 'To beat a stored timestamp, add at least a microsecond (1e-6) to it. A smaller increment can be lost to rounding.',
     /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
     evidence: (run, finding) =>
       citeLosingWrite(
@@ -63,7 +63,7 @@ export const mistakes: Mistake[] = [
     slug: 'ignores-remote-timestamps',
     title: 'Timestamps ignore remote entries',
     cause:
-      'The node tracks the last timestamp it assigned, but not the ones it received. ' +
+      'The node may track the last timestamp it assigned, but not the ones it received. ' +
       'An entry from a node with a fast clock then beats later local writes.',
     fix: 'Check that each write gets a higher timestamp than the entry it replaces, even if another node wrote that entry.',
     needsExactTiming: true,
@@ -99,8 +99,8 @@ export const mistakes: Mistake[] = [
     slug: 'last-arrival-wins',
     title: 'Last arrival wins',
     cause:
-      'The node stores an entry from kv_merge or from a peer without comparing it with the current one, ' +
-      'so a stale entry overwrites a newer one.',
+      'A stale entry from kv_merge or from a peer overwrites a newer one. ' +
+      'The comparison with the stored entry may be missing, or have no effect.',
     fix: 'Check that every path that stores an entry (write, kv_merge, gossip and replies) first compares it with the stored one.',
     reasons: ['wrong-entry', 'winner-overwritten'],
     *evidence(run) {

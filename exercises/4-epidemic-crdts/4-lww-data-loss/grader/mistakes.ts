@@ -36,7 +36,7 @@ export const mistakes: Mistake[] = [
     slug: 'vector-includes-unread-writes',
     title: 'Write dominates versions its client never read',
     cause:
-      "The new vector is built from the node's stored siblings or counters instead of the context alone, " +
+      "The new vector may be built from the node's stored siblings or counters instead of the context alone, " +
       'as if the client had read every sibling.',
     fix: "Copy the context, then set the writing client's entry to its next counter value. Don't merge in the stored vectors.",
     *evidence(run, finding) {
@@ -55,11 +55,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'reused-vector-counter',
-    title: 'Counter value reused',
+    title: "A client's counter is too low",
     cause:
-      "The node reuses a client's counter value, " +
-      "because it computes the next one from the write's context or from a stale count. " +
-      "Two values then get the same vector, and replicas can't tell them apart.",
+      "The node may compute the counter from the write's context or from a stale count. " +
+      "If it reuses a counter value, two versions can get the same vector, and replicas can't tell them apart.",
     fix: "Check that a write sets its client's entry to the number of that client's writes to the key, whatever the context says.",
     *evidence(run, finding) {
       const write = findWrongVector(run, finding)
@@ -99,8 +98,7 @@ export const mistakes: Mistake[] = [
     title: 'Duplicate versions',
     cause:
       'Gossip delivers versions that the node already has. ' +
-      'The node keeps both copies because neither dominates the other, ' +
-      'so the number of copies doubles with every exchange.',
+      'Neither copy dominates the other, so a merge that removes only dominated versions keeps both.',
     fix: 'Check that a merge recognizes two versions with equal vectors, and keeps just one of them.',
     // The array grows exponentially, so the program can hang or run out of memory.
     explainsCrashes: true,
@@ -122,7 +120,7 @@ export const mistakes: Mistake[] = [
     slug: 'local-write-loses-to-skew',
     title: 'Local write loses to a faster clock',
     cause:
-      "In lww mode, the node wrongly discards a client's write when the stored version has a later timestamp. " +
+      "In lww mode, the node may discard a client's write when the stored version has a later timestamp. " +
       "If the node's clock is behind, the write is lost before it is even acknowledged.",
     fix: "Check that in lww mode, a client's write always gets a higher timestamp than the stored version.",
     *evidence(run, finding) {

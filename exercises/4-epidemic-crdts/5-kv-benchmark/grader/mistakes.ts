@@ -80,17 +80,17 @@ export const mistakes: Mistake[] = [
     cause:
       'The node wrongly increments its write counter when a write arrives by gossip. ' +
       'The cluster then counts each write at least once per replica, which understates the cost per write.',
-    fix: 'Increment total_writes only when a client sends bench_write. Replicate writes with a different message type.',
+    fix: 'Increment total_writes only when a client sends bench_write, and not when a write arrives from a peer.',
     reasons: ['wrong-total-writes'],
     evidence: (run) => citeMiscount(run, withReplicatedWrites),
     isRefutedBy: (run) => !findMatch(run, withReplicatedWrites),
   },
   {
     slug: 'uncounted-retries',
-    title: 'Retries are not counted',
+    title: 'Repeated messages are not counted',
     cause:
-      'The node leaves retries out of its message count, so it underreports its traffic on a lossy network.',
-    fix: 'Increment the counter inside the retry loop, each time you call node.send or node.rpc.',
+      "The node's count leaves out messages that a timer sends again, such as retries, so it underreports its traffic.",
+    fix: 'Increment the counter each time you call node.send or node.rpc, even for a retry.',
     reasons: ['wrong-total-gossip-msgs'],
     evidence: (run) => citeMiscount(run, listWithoutRetries(run)),
     isRefutedBy: (run) => !findMatch(run, listWithoutRetries(run)),

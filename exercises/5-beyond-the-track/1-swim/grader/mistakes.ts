@@ -55,7 +55,7 @@ export const mistakes: Mistake[] = [
     slug: 'incarnation-not-raised',
     title: "A suspect doesn't raise its incarnation",
     cause:
-      'The node ignores the suspicion, or refutes it without increasing its incarnation number. ' +
+      'The node may ignore the suspicion, or refute it without increasing its incarnation number. ' +
       '"Suspect" overrides "alive" at the same incarnation.',
     fix: 'Check that a node that is suspected or dropped at incarnation i gossips "alive" with incarnation i + 1.',
     reasons: ['live-member-dropped'],
@@ -77,7 +77,7 @@ export const mistakes: Mistake[] = [
     slug: 'dropped-is-final',
     title: "A dropped node can't rejoin",
     cause:
-      'The node ignores all updates about a dropped peer, even those that carry a higher incarnation number.',
+      'The node may ignore all updates about a dropped peer, even those that carry a higher incarnation number.',
     fix: 'Check that an update with a higher incarnation number overrides even a "dropped" entry.',
     reasons: ['restarted-member-missing'],
     // A program that drops live nodes may ignore every refutation, not only those of dropped nodes.

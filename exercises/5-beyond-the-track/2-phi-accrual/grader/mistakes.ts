@@ -17,7 +17,7 @@ export const mistakes: Mistake[] = [
     title: 'Stale entries count as heartbeats',
     cause:
       'The node counts repeated copies of an entry as new heartbeats. ' +
-      "Peers keep relaying a crashed node's last entry, so that node's φ never rises.",
+      "While peers keep relaying a crashed node's last entry, that node's φ stays low.",
     fix: 'Check that a heartbeat is recorded only if the incoming entry is strictly newer than the stored one.',
     ...matchRuleChange(
       'a repeated entry counts as a heartbeat',

@@ -5,10 +5,12 @@ import { orSet } from './checks.ts'
 export const mistakes: Mistake[] = [
   {
     slug: 'timestamps-instead-of-tags',
-    title: 'Timestamps resolve conflicts',
+    title: 'The last writer wins a conflict',
     cause:
-      'The node relies on timestamps to order adds and removes. With clock skew, a later update can have a lower timestamp and be lost.',
-    fix: 'When removing an element, record which of its tags the node has seen. Resolve conflicts with those tags instead of timestamps.',
+      'The node may rely on timestamps to order adds and removes. With clock skew, a later update can have a lower timestamp and be lost.',
+    fix:
+      'Check that a remove hides exactly the tags that its node had seen. ' +
+      'Timestamps and arrival order must not decide a conflict.',
     *evidence(run, finding) {
       const element = findFailingElement(run, finding)
       const winner = element && findLastWriter(run, element)
@@ -31,11 +33,13 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'merges-vectors-first',
-    title: 'Merge treats new adds as removed',
+    title: 'Merge loses adds',
     cause:
-      'The merge mistakes each new tag for one that it has already seen and removed. ' +
-      'This happens if it merges the version vectors before it compares elements.',
-    fix: 'Check that the merge decides which elements to keep before it merges the version vectors.',
+      'The merge may mistake each new tag for one that it has already seen and removed. ' +
+      'This happens if it merges version vectors before it compares elements.',
+    fix:
+      "Check that the merge keeps a tag that the other side hasn't seen. " +
+      'If you use version vectors, merge them after the elements.',
     *evidence(run, finding) {
       const drop = findWrongDrop(run, finding)
       if (!drop) return
@@ -51,7 +55,7 @@ export const mistakes: Mistake[] = [
     slug: 'reused-tags',
     title: "A node can't re-add an element that it added before",
     cause:
-      'Re-adding an element reuses a tag that was already removed. This happens if a tag consists of just the node ID and the element.',
+      'Re-adding an element may reuse a tag that was already removed. This happens if a tag consists of just the node ID and the element.',
     fix: 'Check that every add gets a new tag, such as the node ID and a counter that increases with each add.',
     *evidence(run, finding) {
       const { add, loss, isRepeat } = findFailedReAdd(run, finding) ?? {}
@@ -67,8 +71,8 @@ export const mistakes: Mistake[] = [
     slug: 'tombstones-without-tags',
     title: "Removed elements can't be re-added",
     cause:
-      'A tombstone hides the whole element, as in task 4.2, or every add gets the same tag. ' +
-      'A removed element therefore stays hidden when a client re-adds it.',
+      'A tombstone may hide the whole element, as in task 4.2, or every add may get the same tag. ' +
+      'A removed element then stays hidden when a client re-adds it.',
     fix: 'Check that each add gets a unique tag, and that a remove hides only the tags that it saw, not the element itself.',
     *evidence(run, finding) {
       const { add, loss } = findFailedReAdd(run, finding) ?? {}
@@ -85,9 +89,8 @@ export const mistakes: Mistake[] = [
     slug: 'removes-concurrent-adds',
     title: 'Remove deletes concurrent adds',
     cause:
-      'A removal applies to the whole element instead of to specific tags. ' +
-      'Receivers then delete even the tags that the removing node never saw.',
-    fix: 'Check that a remove affects only the tags that its node had seen, and that an element with any other tag stays in the set.',
+      'A removal may apply to the whole element instead of to specific tags, or adds on different nodes may get the same tag.',
+    fix: 'Check that tags are unique, that a remove affects only the tags that its node had seen, and that any other tag keeps the element in the set.',
     *evidence(run, finding) {
       const drop = findWrongDrop(run, finding)
       if (!drop) return

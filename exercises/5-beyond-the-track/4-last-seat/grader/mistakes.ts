@@ -32,7 +32,9 @@ export const mistakes: Mistake[] = [
     title: 'Transfers are not idempotent',
     cause:
       'The node adds the seats in a transfer each time the message arrives, so a duplicate creates seats.',
-    fix: "Send each peer the total number of seats that you have granted it. The total never decreases, so it's safe to resend.",
+    fix:
+      'Send each peer the total number of seats that you have granted it. ' +
+      'The receiver must add only the increase over the highest total it has seen.',
     reasons: ['oversold'],
     *evidence(run) {
       const transfers = findTransfers(run)

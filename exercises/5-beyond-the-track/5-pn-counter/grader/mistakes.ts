@@ -21,7 +21,7 @@ export const mistakes: Mistake[] = [
   {
     slug: 'double-counting',
     title: 'Adds are counted more than once',
-    cause: "The program adds a peer's total or delta to its own, even if it has already counted it.",
+    cause: "The program may add a peer's total or delta to its own, even if it has already counted it.",
     fix:
       "Check that receiving the same message twice doesn't change the value, " +
       "and that a node's own entry never includes its peers' adds.",
@@ -62,8 +62,9 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'merge-drops-decrements',
-    title: 'Merges ignore decrements',
-    cause: 'The merge takes the maximum of a number that can go down, or it skips the decrements.',
+    title: "Decrements don't spread",
+    cause:
+      'The merge may take the maximum of a number that can go down, or the decrements may never be sent or merged.',
     fix: "A maximum discards a number that went down. Check that decrements have a counter that only grows, and that it's sent and merged.",
     reasons: ['wrong-total'],
     *evidence(run) {

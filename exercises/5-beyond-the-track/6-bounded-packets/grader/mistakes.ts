@@ -41,7 +41,7 @@ export const mistakes: Mistake[] = [
   {
     slug: 'header-not-counted',
     title: 'Messages are slightly too large',
-    cause: 'The program measures the payload of this message, but not the rest of it.',
+    cause: 'The program may measure only the payload of this message, or count characters instead of bytes.',
     fix: 'Check that every type of message leaves room for src, dest, type, message IDs, commas and any digest, counted in UTF-8 bytes.',
     reasons,
     evidence: (run, finding) => (isFarOver(run) ? [] : citeOversizedMessage(run, finding)),
@@ -51,7 +51,7 @@ export const mistakes: Mistake[] = [
     slug: 'unbounded-message',
     title: 'Messages are too large',
     cause:
-      'A message grows with the store, or is limited by a count of entries or characters instead of bytes.',
+      'A message may grow with the store, or be limited by a count of entries or characters instead of bytes.',
     fix: 'Stop adding to a message before it exceeds 1,400 UTF-8 bytes. That applies to digests too.',
     reasons,
     evidence: citeOversizedMessage,
@@ -59,7 +59,8 @@ export const mistakes: Mistake[] = [
   {
     slug: 'slow-repair',
     title: 'Catching up is too slow',
-    cause: 'The missing entries are on their way, but too few arrive in each second.',
+    cause:
+      'Entries were still arriving near the deadline, so the node probably receives too few in each second.',
     fix:
       'Check that each packet is full of entries that the peer lacks. ' +
       'If it is, gossip more often, or ask again as soon as a full packet arrives.',
@@ -75,11 +76,9 @@ export const mistakes: Mistake[] = [
     slug: 'versions-restart',
     title: "A restarted node's writes don't spread",
     cause:
-      'The node numbers its writes from 1 again, ' +
-      'but its peers keep the version that they saw before the restart, and skip the writes up to it.',
-    fix:
-      "Check that peers don't keep using the version that they saw before the restart. " +
-      'For each new generation of a node, they must start again from 0.',
+      'The node may number its writes from 1 again. ' +
+      'Peers that keep the version that they saw before the restart then skip the writes up to it.',
+    fix: 'If peers track a version for each writer, check that they start again from 0 for each new generation of that writer.',
     reasons: ['write-after-restart-missing'],
     *evidence(run, finding) {
       for (const { write, node, deadline } of toStuckWrite(run, finding)) {
@@ -97,10 +96,11 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'skips-large-entry',
-    title: "An entry that didn't fit is skipped",
+    title: 'A large entry is skipped',
     cause:
-      "The sender goes on to smaller entries. They raise the receiver's version past the skipped one, so it never asks for it.",
-    fix: "Once one of a writer's entries doesn't fit, leave out all of that writer's later entries too.",
+      "The sender may go on to smaller entries when one doesn't fit. " +
+      "If they raise the receiver's version past the skipped one, it never asks for it.",
+    fix: "If one of a writer's entries doesn't fit, leave out that writer's later entries too, and send it in the next packet.",
     reasons,
     *evidence(run, finding) {
       for (const missing of toStuckWrite(run, finding)) {
@@ -118,9 +118,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'newest-first',
-    title: 'Only the newest writes are sent',
-    cause: "The newest entries fill the packet, and raise the receiver's version past the older ones.",
-    fix: "Send each writer's entries oldest first, so that a version stands for every entry up to it.",
+    title: 'Older writes are skipped',
+    cause:
+      "The newest entries may fill the packet. If they raise the receiver's version past the older ones, it never asks for those.",
+    fix: "If peers track a version for each writer, send that writer's entries oldest first, so that a version stands for every entry up to it.",
     reasons,
     *evidence(run, finding) {
       for (const missing of toStuckWrite(run, finding)) {
