@@ -19,11 +19,15 @@ export type TimelineEntry = {
 
 /**
  * Everything that happened in a run, in order. A message appears when it arrives, or else when it was sent. With `calls`,
- * each entry has its code, and timers appear too, except those that do nothing for the second time in a row.
+ * each entry has its code, and timers appear too, except those that do nothing for the second time in a row. Without `calls`,
+ * a timer appears only if it changed what a read returns.
  */
 export function listTimeline(run: Run, calls?: CallIndex): TimelineEntry[] {
+  const causes = new Set(calls ? [] : run.events('learn', 'forget').map(({ cause }) => cause))
   const entries = run.trace.events
-    .filter((event) => isListed(event, run) && !isIgnoredTopology(event, run))
+    .filter((event) =>
+      event.kind === 'timer' ? causes.has(event.id) : isListed(event, run) && !isIgnoredTopology(event, run),
+    )
     .map((event) => toEntry(event, calls))
   const lastLines = new Map<string, string>()
   const timers = (calls?.recording.calls ?? []).filter(
@@ -48,6 +52,10 @@ export function describeEntry(
   run: Run,
   calls?: CallIndex,
 ): ExplainedEvent {
+  if (event?.kind === 'timer') {
+    const changes = listReplicaChanges(event, run)
+    return { at, node, eventId: event.id, kind: 'timer', text: `${node}'s timer fires.`, changes }
+  }
   let described = event && describeTraceEvent(event, run)
   if (call && calls) described ??= describeUncitedCall(call, calls)
   if (described === undefined)
@@ -81,7 +89,7 @@ export function findEntry(
     if (message !== -1) return message
   }
   const end = countPrefix(entries, (entry) => entry.at <= at)
-  const own = entries.slice(0, end).findLastIndex((entry) => entry.node === node)
+  const own = entries.slice(0, end).findLastIndex((entry) => node !== undefined && entry.node === node)
   return Math.max(0, own === -1 ? end - 1 : own)
 }
 

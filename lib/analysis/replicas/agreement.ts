@@ -1,10 +1,11 @@
 import { hasUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import { hasReplicaState, type NetworkView } from '../propagation/network-view.ts'
-import { listRunningNodes } from '../propagation/propagation.ts'
+import { listHolders, listRunningNodes } from '../propagation/propagation.ts'
 import { rejectsEveryWrite } from '../propagation/rejected-writes.ts'
 import { hasFailedRead } from '../propagation/unreadable.ts'
 import { compareReplicas, hasWrongState, type ReplicaComparison } from './compare.ts'
-import { areEqual } from './model.ts'
+import { areEqual, type ComparedItem } from './model.ts'
+import { hasRepeatedValue } from './read-versions.ts'
 
 /**
  * Replicas agree if their reads are equal. `nodes` are those that are behind, or all of them if we can't tell. Replicas can
@@ -22,14 +23,35 @@ export function getAgreement(network: NetworkView, at: number): Agreement {
     return { kind: 'differ', nodes: comparison.running.filter((node) => lagging.has(node)) }
   if (rejectsEveryWrite(network, at)) return { kind: 'rejected' }
   if (hasWrongState(comparison)) return { kind: 'wrong' }
-  return { kind: hasUnreadKeys(network.trace.plan) ? 'unobserved' : 'agree' }
+  return { kind: hasUnreadKeys(network.trace.plan) || hasRepeatedValue(comparison) ? 'unobserved' : 'agree' }
 }
 
 /** Whether a node has lagged on the same item for `durationMs`. In steady traffic, nodes always lag on some item. */
 function hasLaggedFor(network: NetworkView, at: number, durationMs: number): boolean {
-  const current = findLaggingNodes(compareReplicas(network, at))
-  const earlier = findLaggingNodes(compareReplicas(network, at - durationMs))
+  const since = at - durationMs
+  const comparison = compareReplicas(network, at)
+  const isUnjudged = ({ isUndecided, entries }: ComparedItem) => isUndecided && entries.length > 0
+  if (comparison.items.some((item) => isUnjudged(item) && isStalled(item, comparison, since))) return true
+  const current = findLaggingNodes({
+    ...comparison,
+    items: comparison.items.filter((item) => !isUnjudged(item)),
+  })
+  const earlier = findLaggingNodes(compareReplicas(network, since))
   return [...current].some(([item, nodes]) => nodes.some((node) => earlier.get(item)?.includes(node)))
+}
+
+/** Without an expected state, a node lags if it has lacked an entry for all the time that other nodes had it. */
+function isStalled(
+  { entries, marked }: ComparedItem,
+  { running, at }: ReplicaComparison,
+  since: number,
+): boolean {
+  if (marked) return true
+  return entries
+    .filter((entry) => listHolders(entry, at).length > 0 && listHolders(entry, since).length > 0)
+    .some(({ presence }) =>
+      running.some((node) => !presence.get(node)?.some(({ from, to }) => from <= at && since < to)),
+    )
 }
 
 /** The nodes that lack the expected state of an item on which replicas differ, by the item's label and that state. */

@@ -4,7 +4,7 @@ import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { formatStored, listRunningNodes, presenceAt } from '../propagation/propagation.ts'
 import { createDeadline } from './deadline.ts'
 import type { Moment, ReplicaItem, ReplicaModel } from './model.ts'
-import { hasCrashed, hasUnknownRequest, withoutJudgment } from './undecided.ts'
+import { hasUnknownRequest, listCrashes, withoutJudgment } from './undecided.ts'
 
 /** Only a node's reading is observed. Its entries for other nodes are private to the program. */
 export const counterModel: ReplicaModel = {
@@ -70,7 +70,8 @@ function compareCounter(moment: Moment): ReplicaItem {
   }
   // A sum of fractions depends on the order of its terms.
   const isExact = adds.every(({ request }) => Number.isSafeInteger(request.delta))
-  if (isExact && !hasCrashed(moment) && !hasUnknownRequest(moment)) return item
+  const mayHaveLostAdds = listCrashes(moment).some((crash) => adds.some(({ node }) => node === crash.node))
+  if (isExact && !mayHaveLostAdds && !hasUnknownRequest(moment)) return item
   const [reading, ...others] = new Set(readings.values())
   const missesTotal =
     isExact && at >= deadline && others.length === 0 && reading && reading.record?.value !== total

@@ -14,7 +14,7 @@ import {
 } from '../propagation/propagation.ts'
 import { createDeadline } from './deadline.ts'
 import { type ComparedItem, conjugateMark, isComplete, type Moment, type ReplicaItem } from './model.ts'
-import { hasCrashed, hasUnknownRequest, withoutJudgment } from './undecided.ts'
+import { hasUnknownRequest, listCrashes, withoutJudgment } from './undecided.ts'
 
 // What the two kinds of set have in common.
 
@@ -59,11 +59,17 @@ export function compareElements(
 ): ReplicaItem[] {
   const { at } = moment
   const mayHaveOtherUpdates = hasUnknownRequest(moment)
-  const mayHaveLostUpdates = hasCrashed(moment)
+  const crashes = listCrashes(moment)
   return listElements(moment, workload).map((element) => {
     const item = judge(element)
-    if (!mayHaveOtherUpdates && !mayHaveLostUpdates) return item
     const { value, updates, deadline } = element
+    // A node that forgets a tombstone may also take the element back.
+    const mayHaveLostUpdates = crashes.some((crash) =>
+      updates.some(
+        ({ node, kind, arrival }) => node === crash.node || (kind === 'remove' && arrival.at <= crash.at),
+      ),
+    )
+    if (!mayHaveOtherUpdates && !mayHaveLostUpdates) return item
     const isOnlyAdded = updates.length > 0 && !hasRemoves(element)
     if (isOnlyAdded && [...value.presence.keys()].some((node) => presenceAt(value, node, at))) return item
     const isLost = isOnlyAdded && !mayHaveOtherUpdates && at >= deadline && updates.some(({ ack }) => ack)

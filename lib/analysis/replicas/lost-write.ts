@@ -8,8 +8,11 @@ import type { NetworkView } from '../propagation/network-view.ts'
 import { formatStored, type PropagatedValue } from '../propagation/propagation.ts'
 import type { RegisterWrite } from './register-writes.ts'
 
+/** A loss is old news after this many writes to its key. */
+const maxRecentWrites = 5
+
 /**
- * A key's newest write if no node holds it, or else the one before if no other write's vector accounts for it.
+ * A key's newest write if no node holds it, or else a recent one that's gone although no other writer knew of it.
  * `current` has the entries that some node holds.
  */
 export function findLostWrite(
@@ -27,16 +30,20 @@ export function findLostWrite(
     )
     return isTie || newest.isMerge ? undefined : newest
   }
-  const previous = writes.at(-2)
-  if (previous === undefined || !isGone(previous)) return undefined
-  return writes.every((other) => other === previous || isUnaware(other, previous)) ? previous : undefined
+  return writes
+    .slice(-maxRecentWrites)
+    .findLast((write) => isGone(write) && writes.every((other) => other === write || isUnaware(other, write)))
 }
 
-/** Whether the vectors in the two replies show that `write` doesn't account for `other`. */
-function isUnaware(write: RegisterWrite, other: RegisterWrite): boolean {
-  const own = write.operation.reply?.body.vc
-  const theirs = other.operation.reply?.body.vc
-  return isVersionVector(own) && isVersionVector(theirs) && !dominatesOrEquals(own, theirs)
+/** Whether the context of `write` leaves out `other`. A client knows of its own earlier writes. */
+function isUnaware(
+  { operation: { client, request }, received }: RegisterWrite,
+  other: RegisterWrite,
+): boolean {
+  const vc = other.operation.reply?.body.vc
+  if (!isVersionVector(request.context) || !isVersionVector(vc)) return false
+  if (client === other.operation.client) return received.id < other.received.id
+  return !dominatesOrEquals({ ...request.context, [client]: Infinity }, vc)
 }
 
 export function describeLostWrite(
@@ -50,14 +57,15 @@ export function describeLostWrite(
     return `${formatShort(entry)} (${node}${skew && `, clock ${skew}`})`
   }
   const loss = `Lost write: ${formatKey(lost.key)} = ${describe(lost)}`
-  const winner = writes.findLast((write) => current.includes(write.entry) && hasBeaten(write, lost))
+  const winner = writes.findLast((write) => write !== lost && hasBeaten(write, lost, current))
   if (winner === undefined) return loss
   return `${loss} lost to the ${winner.received.id < lost.received.id ? 'older' : 'concurrent'} write ${describe(winner)}`
 }
 
-/** Whether `write` has the higher timestamp. If replies have none, whether a node replaced `lost` with it. */
-function hasBeaten(write: RegisterWrite, lost: RegisterWrite): boolean {
-  if (write.timestamp && lost.timestamp) return write.timestamp.ts > lost.timestamp.ts
+/** Whether `write` remains, with the higher timestamp. If replies have none, whether a node replaced `lost` with it. */
+function hasBeaten(write: RegisterWrite, lost: RegisterWrite, current: PropagatedValue[]): boolean {
+  if (write.timestamp && lost.timestamp)
+    return current.includes(write.entry) && write.timestamp.ts > lost.timestamp.ts
   if (!write.isUnique || !lost.isUnique) return false
   return [...lost.entry.presence].some(([node, [span]]) =>
     write.entry.presence.get(node)?.some(({ from }) => from === span?.to),

@@ -91,5 +91,7 @@ function compareMember(member: string, spec: MembershipSpec, { network, at }: Mo
         ? `${member} crashed, but is still listed by ${where}`
         : `${member} is alive, but isn't listed by ${where}`,
   }
-  return isExcused ? withoutJudgment(item, { network, at }, false) : item
+  const mayBeSilenced =
+    isExcused && !isDown && listRunningNodes(propagation, at).some((node) => !item.read(node).isExpected)
+  return mayBeSilenced ? withoutJudgment(item, { network, at }, false) : item
 }

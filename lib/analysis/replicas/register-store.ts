@@ -104,7 +104,7 @@ function assessKey({ key, entries }: Register, keepsSiblings: boolean, moment: M
   const writes = (getRegisterWrites(network).get(key) ?? []).filter(({ received }) => received.at <= at)
   const current = entries.filter((entry) => listHolders(entry, at).length > 0)
   const expected = network.isLive
-    ? expectFromReads(key, entries, moment)
+    ? expectFromReads(key, entries, writes, moment)
     : expectFromWrites(writes, current, keepsSiblings)
   function getChangedAt(): number {
     const readings = network.propagation.nodes.flatMap((node) => listReadings(moment, node, current))
@@ -126,8 +126,13 @@ function expectFromWrites(
 }
 
 /** For a playground. In lww mode, the vectors that reads return don't decide anything. */
-function expectFromReads(key: string, entries: PropagatedValue[], moment: Moment): ExpectedKey {
-  const newest = isLwwMode(moment.network) ? undefined : findNewestEntries(moment, key)
+function expectFromReads(
+  key: string,
+  entries: PropagatedValue[],
+  writes: RegisterWrite[],
+  moment: Moment,
+): ExpectedKey {
+  const newest = isLwwMode(moment.network) ? undefined : findNewestEntries(moment, key, writes)
   return {
     entries: entries.filter(({ value }) => newest?.includes(value)),
     isUndecided: newest === undefined,

@@ -5,10 +5,14 @@ import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { listRunningNodes } from '../propagation/propagation.ts'
 import { areEqual, type Moment, type ReplicaItem } from './model.ts'
 
-/** Whether a playground's node has lost its state, so that acknowledged requests may be gone. */
-export function hasCrashed({ network, at }: Moment): boolean {
-  const changes = network.isLive ? [...network.propagation.health.values()].flat() : []
-  return changes.some((change) => change.state === 'down' && change.at <= at)
+/** A playground's crashes so far. A node loses its state in one, so requests that it acknowledged may be gone. */
+export function listCrashes({ network, at }: Moment): { node: string; at: number }[] {
+  if (!network.isLive) return []
+  return [...network.propagation.health].flatMap(([node, changes]) =>
+    changes
+      .filter((change) => change.state === 'down' && change.at <= at)
+      .map((crash) => ({ node, at: crash.at })),
+  )
 }
 
 /** Whether a playground's user has sent a request that the task doesn't define, such as the program's own gossip. */

@@ -1,6 +1,7 @@
 import { buildLiveNetworkView } from '../../analysis/propagation/network-view.ts'
 import { rejectsEveryWrite } from '../../analysis/propagation/rejected-writes.ts'
 import { getAgreement } from '../../analysis/replicas/agreement.ts'
+import { hasRepeatedValue } from '../../analysis/replicas/read-versions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import { Run } from '../../rules/checks/run.ts'
@@ -80,10 +81,13 @@ function compareReplicas(trace: Trace): PlanOutcome {
   const { size } = new Set(Object.values(states).flat())
   const nodes = Object.keys(states).filter((node) => states[node]?.length !== size)
   // Equal values can still have different versions.
-  if (nodes.length > 0 || getAgreement(buildLiveNetworkView(trace), plan.until).kind === 'differ')
+  const network = buildLiveNetworkView(trace)
+  if (nodes.length > 0 || getAgreement(network, plan.until).kind === 'differ')
     return { kind: plan.until - getLastDisturbance(plan) < settleMs ? 'unsettled' : 'diverged', nodes }
   if (rejectsEveryWrite(new Run(trace), Infinity)) return { kind: 'rejected' }
-  return { kind: hasUnreadKeys(plan) ? 'unobserved' : 'agree' }
+  return {
+    kind: hasUnreadKeys(plan) || hasRepeatedValue({ network, at: plan.until }) ? 'unobserved' : 'agree',
+  }
 }
 
 /** A latency change doesn't prevent convergence, so it counts only when it starts. */

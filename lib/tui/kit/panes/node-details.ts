@@ -5,6 +5,7 @@ import {
   getFirstAppearance,
   healthAt,
   isOrigin,
+  listHolders,
   presenceAt,
 } from '../../../analysis/propagation/propagation.ts'
 import { countHops, findLongestWait, findPath } from '../../../analysis/propagation/route.ts'
@@ -38,12 +39,15 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
   const behind = replicas.filter(
     ({ item, replica }) => !replica.isExpected && !item.isUndecided && item.expected !== '',
   )
+  const undecided = replicas.filter(
+    ({ item }) => item.isUndecided && selected && listHolders(selected, at).length > 0,
+  )
   const lacksSelected =
     selected &&
     !presenceAt(selected, node, at) &&
     (focus
       ? comparison?.model.isWriteOnce && position !== -1 && getFirstAppearance(selected) <= at
-      : behind.some(({ item }) => rank(item) === 0))
+      : [...behind, ...undecided].some(({ item }) => rank(item) === 0))
   const fields: [name: string, text: string][] = [
     [
       'lacks',

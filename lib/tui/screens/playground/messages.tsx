@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import { formatDuration, formatExactTime, formatList, formatMetric } from '../../../common/format.ts'
 import { localizeCommands } from '../../../course/launcher.ts'
-import { describeAction } from '../../../render/format/actions.ts'
+import { describeAction, formatBody } from '../../../render/format/actions.ts'
 import { pluralize, sanitize } from '../../../render/format/text.ts'
 import { describeBrokenRule } from '../../../render/wording/challenge-wording.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
@@ -93,6 +93,8 @@ function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
       )
     case 'acted':
       return `Done: ${describeAction(feedback.action, nodes)}.`
+    case 'set-up':
+      return `Replayed the run with ${formatBody(feedback.body)} on every node.`
     case 'undone':
       return 'Undid the last action. Press space to play.'
     case 'nothing-in-flight':

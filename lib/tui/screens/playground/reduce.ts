@@ -105,8 +105,10 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
         sendRequest(play.grader, plan, getSelectedNode(play), action.body, { readsFirst: action.readsFirst }),
       )
     }
-    case 'play-setup':
-      return act(play, (plan) => replaceSetup(plan, action.body))
+    case 'play-setup': {
+      const next = act(play, (plan) => replaceSetup(plan, action.body))
+      return { ...next, feedback: next.feedback ?? { kind: 'set-up', body: action.body } }
+    }
     case 'play-picker':
       return { ...play, picker: action.picker, waitedMs: 0, feedback: undefined }
     case 'play-pick-message':

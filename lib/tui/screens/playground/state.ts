@@ -8,6 +8,7 @@ import { listLogs } from '../../../render/viewer/logs.ts'
 import { hasHistory } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
+import type { Body } from '../../../simulator/protocol/message.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { PlaygroundError, PlaygroundSetup, SavedFile } from '../../kit/store/playground-services.ts'
@@ -62,6 +63,7 @@ export type RunSummary = ClusterStatus & { end: Trace['end']['kind'] }
 
 export type PlayFeedback =
   | { kind: 'branched'; at: number; discardedMs: number }
+  | { kind: 'set-up'; body: Body }
   | { kind: 'acted'; action: LiveAction }
   | { kind: 'undone' | 'nothing-in-flight' | 'stopped' }
   | { kind: 'hint' | 'fix'; text: string }

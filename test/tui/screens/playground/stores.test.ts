@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { getConvergence } from '../../../../lib/analysis/replicas/agreement.ts'
 import { compareReplicas } from '../../../../lib/analysis/replicas/compare.ts'
 import {
   completeRequest,
@@ -27,7 +28,9 @@ import { listPlayTabs } from '../../../../lib/tui/screens/playground/state.ts'
 import localTombstones from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/tombstones-not-replicated.ts'
 import noTieBreaker from '../../../../solutions/4-epidemic-crdts/3-lww-kv/mistakes/no-tie-breaker.ts'
 import lww from '../../../../solutions/4-epidemic-crdts/3-lww-kv/solution.ts'
+import duplicates from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/duplicate-versions.ts'
 import vectors from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
+import benchmark from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/solution.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
 import { loadTask } from '../../../runtime/sandbox/harness.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
@@ -141,11 +144,11 @@ it("makes a sibling with the first write at n1, and loses a write once it's repl
   const listValues = () => getCells()[0]?.entries.map(({ value }) => value)
   await press('enter', 'enter', ':advance')
   expect([listValues(), getFirstItem()?.notice]).toEqual([[1, 2], undefined])
-  await press('enter', 'end', 'enter')
-  expect([listValues(), agreement().kind]).toEqual([[2], 'agree'])
-  expect(getFirstItem()?.notice).toBe('Lost write: x = 1 (n1) lost to the concurrent write 2 (n1)')
   await press('enter', 'down', 'down', 'enter', ':advance')
   expect([listValues(), getFirstItem()?.notice]).toEqual([[3], undefined])
+  await press('enter', 'end', 'enter')
+  expect([listValues(), agreement().kind]).toEqual([[3], 'agree'])
+  expect(getFirstItem()?.notice).toBe('Lost write: x = 1 (n1) lost to the concurrent write 2 (n1)')
 })
 
 it('keeps the vectors of siblings with equal values', async () => {
@@ -195,6 +198,7 @@ it('marks a store without a tie-breaker', async () => {
 
 it.each([
   ['wrong', []],
+  ['wrong', ['down', 'x', 'x', 'up', ':advance', ':advance']],
   ['diverged', ['x', 'x', ':advance', ':advance']],
 ])("marks a set that doesn't replicate tombstones as %s, after the keys %j", async (mark, keys) => {
   const { press, send, agreement, getFirstItem, passDeadline } = await openStore('4.2', localTombstones)
@@ -228,4 +232,23 @@ it('keeps its tabs in steady traffic', async () => {
   const tabs = listPlayTabs(play())
   await press('t', ':advance', ':advance')
   expect(listPlayTabs(play())).toEqual(tabs)
+})
+
+it('claims no agreement once a read repeats a version', async () => {
+  const { press, agreement } = await openStore('4.4', duplicates)
+  await press(':advance')
+  expect(agreement().kind).toBe('unobserved')
+})
+
+it('tells steady traffic from a partition in a store whose reads have no versions', async () => {
+  const { press, getViewer, passDeadline } = await openStore('4.5', benchmark)
+  await press('t')
+  await passDeadline()
+  await passDeadline()
+  const states = Array.from({ length: 120 }, (_, index) =>
+    getConvergence(getViewer().network, 1000 + 100 * index),
+  )
+  expect(new Set(states)).toEqual(new Set(['agree', 'propagating']))
+  await press('t', 'b', 'enter', 'enter', 'enter', ':advance', ':advance', ':advance')
+  expect(getConvergence(getViewer().network, getViewer().at)).toBe('differ')
 })
