@@ -76,7 +76,8 @@ export const keepsNumbersAndStringsApart = (script: ScriptedRequest[]) =>
     { only: ['one-node'], modes: ['no-shrink', 'string-values'] },
   )
 
-const readsRule = "A read returns all of the node's values at once, from memory, without changing any state."
+const readsRule =
+  'A node keeps the values that it stores. A read returns them all at once, from memory, without changing any state.'
 
 export const readsAtOnceWithoutSideEffects = (workload: SetWorkload, options?: CheckOptions) =>
   protocolCheck(

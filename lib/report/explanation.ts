@@ -104,8 +104,10 @@ const callExcerpt = z.object({
   node: string,
   at: time,
   eventId: count.optional(),
-  /** Where a short view and the editor open. */
+  /** Where the editor opens. A shortened function keeps this line. */
   keyLine: z.object({ file: string, line: count }),
+  /** Set if the key line threw the error that ended the run. */
+  hasThrown: flag.optional(),
   /** The constants that the code uses, the handler, and then the helpers in the order that they ran. */
   functions: z.array(excerptFunction),
 })

@@ -1,5 +1,5 @@
 import { pick } from 'es-toolkit/object'
-import { formatFixedTime } from '../common/format.ts'
+import { formatExactTime } from '../common/format.ts'
 import type { Violation } from '../rules/checks/finding.ts'
 import type { Step } from '../rules/checks/steps.ts'
 
@@ -12,11 +12,7 @@ export function toFailureDetails(violation: Violation): FailureDetails {
   return pick(violation, fields)
 }
 
-/** "1.20 s  n2 sent 7 to n3." */
+/** "1.200 s  n2 sent 7 to n3." */
 export function formatStep({ at, text }: Step): string {
-  return `${formatStepTime(at)}  ${text}`
-}
-
-export function formatStepTime(ms: number): string {
-  return formatFixedTime(ms, 2)
+  return `${formatExactTime(at)}  ${text}`
 }

@@ -49,6 +49,14 @@ export function listDataFailures({ mistakes }: Pick<Report, 'mistakes'>): CheckR
   )
 }
 
+/** Gives the check that a diagnosis explains its slug, so that hints can follow it. */
+export function addLikelyCause(
+  checks: CheckResult[],
+  diagnosis: Diagnosis | undefined,
+): (CheckResult & { cause?: string })[] {
+  return checks.map((check) => (check.id === diagnosis?.check ? { ...check, cause: diagnosis.slug } : check))
+}
+
 /** The failed checks in order of importance, then the missed stars. A stub has nothing to fix yet. */
 export function listFailuresAndMissedStars(report: Pick<Report, 'checks' | 'isStub'>): CheckResult[] {
   if (report.isStub) return []

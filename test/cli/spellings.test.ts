@@ -60,6 +60,14 @@ it("points at a test file's own import, and says how to run it", async () => {
   expect(stdout).toMatch(/example\.test\.ts:1:.*npx vitest run/)
 })
 
+it('goes through a topic by name, and calls no hint the last while others are unseen', async () => {
+  const cwd = await createDirWithWorkspace()
+  for (const step of ['nudge', 'approach'])
+    expect(await runJson('hint 1.1 --topic quiet', { cwd })).toMatchObject({ topic: 'Going quiet', step })
+  for (const option of ['--topic unusual-keys-and-values', '--level 14'])
+    expect((await runWorkbench(`hint 4.3 ${option}`, { cwd })).stderr).toContain('no further hints')
+})
+
 it('shows every hint with --all', async () => {
   const second = await runJson('hint 1.1 --level 2')
   const all = await runJson('hint 1.1 --all')

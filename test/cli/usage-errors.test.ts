@@ -50,6 +50,7 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   [`grade 1.1 --file ${solution} --seed 1.5`, /'1\.5' is invalid/],
   [`grade 1.1 --file ${solution} --seed 9007199254740993`, /is invalid/],
   ['grade 1.1 --watch --json', /'--watch' cannot be used with option '--json'/],
+  ['hint 1.1 --topic paxos', 'no-such-hint'],
   ['hint 1.1 --level 99', 'no-such-hint'],
   ['replay ring', 'not-a-run'],
   [`replay 1.1-nowhere-s1 --file ${solution}`, 'unknown-scenario', 'ring-of-6'],

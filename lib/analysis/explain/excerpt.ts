@@ -102,6 +102,7 @@ function buildExcerpt(
     at: call.at,
     eventId: call.eventId,
     keyLine: { file: nameFile(keyLine), line: keyLine.line },
+    ...(errorLine && { hasThrown: true }),
     functions: functions.map((lines) => ({
       file: nameFile(lines[0] ?? keyLine),
       lines: shortenFunction(lines, keyLine.line, maxFunctionLines).map(describeLine),

@@ -7,6 +7,7 @@ import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { RecordedCall, RecordedCode, RecordingLimit } from '../../runtime/program/code-recording.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { CallIndex } from './calls.ts'
 import { prioritizeEvent } from './event-priority.ts'
@@ -126,7 +127,11 @@ function addCode(
 
   const described = entries.map((entry): Entry => {
     const { own, shown, event } = entry
-    const isFirst = entries.find((other) => other.own === own) === entry
+    // A request has no effect until it arrives.
+    const ofCall = entries.filter((other) => other.own === own)
+    const isFirst =
+      ofCall.find((other) => !ofCall.some((later) => isArrivalOf(other.event, later.event, calls.run))) ===
+      entry
     const changes =
       own && isFirst && !event.comparison ? listVariableChanges(own, failing, subject, calls) : []
     const excerpts = shown && buildExcerpts(pairCall(shown, cited, subject, calls), failing, subject, calls)
@@ -215,12 +220,22 @@ function listVariableChanges(
 /**
  * A message is one arrow, unless something happens at either end while it's in flight. Then its send and its delivery
  * are separate events, which shows the race. Each delivery also gets what it changed in the receiver's reads.
+ * A client's request is one event with the comparison that its arrival led to.
  */
 function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Subject, run: Run) {
   const queue = [...entries]
   const joined: { event: ExplainedEvent; parts: Entry[] }[] = []
   for (let entry = queue.shift(); entry; entry = queue.shift()) {
     const { event } = entry
+    const [next] = queue
+    if (next?.event.comparison && isArrivalOf(event, next.event, run) && next.event.at === event.at) {
+      queue.shift()
+      joined.push({
+        event: { ...next.event, eventId: event.eventId, text: event.text, priority: 0 },
+        parts: [entry, next],
+      })
+      continue
+    }
     const flight = classifyFlight(event, queue, opening, run)
     switch (flight.kind) {
       case 'unjoined':
@@ -248,6 +263,13 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
     }
   }
   return joined
+}
+
+/** Whether `request` is a client's send, and `arrival` is its delivery. */
+function isArrivalOf(request: ExplainedEvent, arrival: ExplainedEvent, run: Run): boolean {
+  const send = run.trace.events[request.eventId ?? -1]
+  if (send?.kind !== 'send' || !isClient(send.src)) return false
+  return run.index.sent[send.message]?.deliveries.some(({ id }) => id === arrival.eventId) === true
 }
 
 /** The arrow reaches the receiver. `arrival` is the next entry, if that cites the delivery and so becomes part of the arrow. */

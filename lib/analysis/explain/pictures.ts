@@ -1,5 +1,5 @@
 import { compareNaturally, groupBy } from '../../common/collections.ts'
-import { formatExactTime, formatList, formatTime, formatValue } from '../../common/format.ts'
+import { formatExactTime, formatList, formatValue } from '../../common/format.ts'
 import type { ExplainedEvent, Picture, SpreadRow, TallyRow, TreeRow } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
 import { getReportedNeighbors } from '../../rules/checks/overlay/tree-info.ts'
@@ -82,7 +82,7 @@ function buildSpread(
       label: node,
       nodes: [node],
       arrivesAt: at,
-      note: `by ${formatTime(at - first.at)}${kind === 'timer' ? '' : `, via ${from}`}`,
+      note: `at ${formatExactTime(at)}${kind === 'timer' ? '' : `, via ${from}`}`,
       isWrong: isLate(at),
     }
   })
@@ -94,7 +94,7 @@ function buildSpread(
       label: nodes.length === 1 ? last.node : `${nodes.length} others`,
       nodes,
       arrivesAt: last.at,
-      note: `${nodes.length === 1 ? '' : 'all '}by ${formatTime(last.at - first.at)}`,
+      note: `${nodes.length === 1 ? 'at' : 'all by'} ${formatExactTime(last.at)}`,
       isWrong: isLate(last.at),
     })
   }

@@ -1,7 +1,7 @@
 import { pickNextHint } from '../../course/track/next-hint.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
-import { failedChecks, listDataFailures, type Report } from '../../report/report.ts'
+import { addLikelyCause, failedChecks, listDataFailures, type Report } from '../../report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CliContext } from '../process/context.ts'
 
@@ -16,13 +16,13 @@ export async function printReport(
   if (logs && trace)
     print(...(await import('../../render/print/logs-text.ts')).renderLogs(report.task, trace, style), '')
   const render = verbose ? renderVerboseReport : renderBriefReport
-  const hintLevel = fileArg === undefined ? undefined : findHintLevel(report, cwd)
-  print(...render(report, { ...style, base: cwd, fileArg, hintLevel, height, unfoldsCode: verbose }))
+  const hintTopic = fileArg === undefined ? undefined : findHintTopic(report, cwd)
+  print(...render(report, { ...style, base: cwd, fileArg, hintTopic, height, unfoldsCode: verbose }))
 }
 
 /** By itself, `hint` follows the last result of the workspace's own file, which may have another failure. */
-function findHintLevel(report: Report, cwd: string): number | undefined {
-  const failed = [...listDataFailures(report), ...failedChecks(report)]
+function findHintTopic(report: Report, cwd: string): string | undefined {
+  const failed = [...listDataFailures(report), ...addLikelyCause(failedChecks(report), report.mistakes[0])]
   if (failed.length === 0) return undefined
-  return pickNextHint(readTaskHints(resolveTask(report.task, { cwd })), [], failed)?.level
+  return pickNextHint(readTaskHints(resolveTask(report.task, { cwd })), [], failed)?.topic
 }

@@ -1,8 +1,13 @@
 import { limitsTag } from './limit-hint.ts'
 import type { Hint } from './task-text.ts'
 
-/** `threshold` is set if the check failed in a limit run. */
-type HintedFailure = { id: string; reason?: string | undefined; threshold?: object | undefined }
+/** `threshold` is set if the check failed in a limit run. `cause` is the slug of its likely cause. */
+export type HintedFailure = {
+  id: string
+  reason?: string | undefined
+  threshold?: object | undefined
+  cause?: string | undefined
+}
 
 export function isSpoiler({ step }: Hint): boolean {
   return step === 'code'
@@ -13,9 +18,24 @@ export function lacksHints({ id, reason }: HintedFailure): boolean {
   return id === 'protocol' && reason === 'message-storm'
 }
 
-/** A program that fails a limit run has passed the ordinary runs, so it already does what the check's own hints advise. */
-export function isHintFor({ checks }: Hint, failure: HintedFailure): boolean {
-  return !lacksHints(failure) && checks.includes(failure.threshold ? limitsTag : failure.id)
+/**
+ * The hints that name the likely cause, or else those of the check. A program that fails a limit run has passed the
+ * ordinary runs, so it already does what the check's own hints advise.
+ */
+export function listHintsFor(hints: readonly Hint[], failure: HintedFailure): Hint[] {
+  if (lacksHints(failure)) return []
+  const listTagged = (tag = '') => hints.filter(({ checks }) => checks.includes(tag))
+  if (failure.threshold) return listTagged(limitsTag)
+  const aboutCause = listTagged(failure.cause)
+  return aboutCause.length > 0 ? aboutCause : listTagged(failure.id)
+}
+
+/** A topic as `hint --topic` takes it, such as "hashing-a-set". */
+export function toTopicName(topic: string): string {
+  return topic
+    .toLowerCase()
+    .replaceAll("'", '')
+    .replace(/[^a-z0-9]+/g, '-')
 }
 
 /**
@@ -27,7 +47,7 @@ export function pickNextHint(
   seen: readonly string[],
   failed: readonly HintedFailure[],
 ): Hint | undefined {
-  const relevant = putCodeLast(failed.flatMap((check) => hints.filter((hint) => isHintFor(hint, check))))
+  const relevant = putCodeLast(failed.flatMap((check) => listHintsFor(hints, check)))
   // An untouched stub has no failures, so a program that has some is past the hint on how to begin.
   const isUnderWay = failed.length > 0
   const rest = putCodeLast(isUnderWay ? hints.filter(({ checks }) => checks.length > 0) : hints)

@@ -16,7 +16,7 @@ export type Hint = {
   level: number
   topic: string
   step: (typeof hintSteps)[number]
-  /** The IDs of the checks that it helps with, or a generated hint's tag. A hint on how to begin has none. */
+  /** The IDs of the checks and the slugs of the mistakes that it helps with, or a generated hint's tag. A hint on how to begin has none. */
   checks: string[]
   /** Markdown. */
   text: string

@@ -1,4 +1,4 @@
-import { lacksHints } from '../../course/track/next-hint.ts'
+import { lacksHints, toTopicName } from '../../course/track/next-hint.ts'
 import { needsTuning } from '../../demos/fanout/tuning.ts'
 import { getFailureHeading } from '../../report/failure-heading.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
@@ -101,7 +101,7 @@ function renderNextStep(
   // No hint is about locks.
   if (dataRace) return []
   if (checks.some(lacksHints)) return []
-  const level = style.hintLevel === undefined ? '' : ` --level ${style.hintLevel}`
+  const topic = style.hintTopic === undefined ? '' : ` --topic ${toTopicName(style.hintTopic)}`
   if (passedWith)
     return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)
   // The fatal error has already given the command to run.
@@ -117,7 +117,7 @@ function renderNextStep(
       `npx workbench solution ${task}`,
       style,
     )
-  const hint = renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}${level}`, style)
+  const hint = renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}${topic}`, style)
   if (!needsTuning({ task, checks })) return hint
   const label = 'To predict the latency, put your own fanout and interval in this command:'
   return [...renderSuggestedCommand(label, formatTuningCommand(), style), ...hint]

@@ -1,4 +1,4 @@
-import { formatStepTime } from '../../report/failure-details.ts'
+import { formatExactTime } from '../../common/format.ts'
 import type { CheckResult } from '../../report/report.ts'
 import type { Step } from '../../rules/checks/steps.ts'
 import { paintPlain } from '../format/paint.ts'
@@ -10,10 +10,10 @@ import { renderComparison } from '../pictures/explanation/comparison.ts'
 import { describeRun, getCheckBadge } from '../wording/check-wording.ts'
 import { formatCheckReplay } from '../wording/commands.ts'
 
-/** `fileArg` is the user's --file argument, which replay commands must repeat. `hintLevel` selects a hint for that program. */
+/** `fileArg` is the user's --file argument, which replay commands must repeat. `hintTopic` selects a hint for that program. */
 export type ReportRenderOptions = RenderOptions & {
   fileArg?: string | undefined
-  hintLevel?: number | undefined
+  hintTopic?: string | undefined
 }
 
 /** A failure is a paragraph of its own. The other checks form a list, which leaves room for "held so far". */
@@ -65,7 +65,7 @@ export function renderSteps(
 
 /** Pads the times to equal width so that they line up. */
 function formatStepTimes(steps: Step[]): string[] {
-  const times = steps.map(({ at }) => formatStepTime(at))
+  const times = steps.map(({ at }) => formatExactTime(at))
   const width = Math.max(...times.map(({ length }) => length))
   return times.map((time) => time.padStart(width))
 }

@@ -155,3 +155,28 @@ it('keeps the timer that outlasts the deadline, and each partition that dropped 
   // The tenth attempt is the last before the heal, and it backs off for 100 ms × 2⁹.
   expect(draw()).toMatch(/healed at 53.*healed at 65.*n2 set a timer of 51\.2 s.*lacks 1111/s)
 })
+
+it("keeps a lost message's arrow if its remark has no room", async () => {
+  const draw = await explain('1.5-sync-only-when-changed', {
+    scenario: 'one-way',
+    topology: { n1: ['n2'], n2: ['n1'] },
+    faults: [partition('halves', 1000, 3000, partitionInHalf(['n1', 'n2']))],
+    operations: [broadcast(1100, 'n1', 1111)],
+  })
+  expect(draw(16)).toContain('(partitioned)')
+  expect(draw(16)).not.toContain('earlier')
+})
+
+it('takes one row for a remove, and names neither add if it left one of two', async () => {
+  const draw = await explain('5.3-first-tag', {
+    scenario: 'partition',
+    until: 15_000,
+    operations: [
+      send(100, 'n1', { type: 'add', element: 1111 }),
+      send(101, 'n2', { type: 'add', element: 1111 }),
+      send(7000, 'n1', { type: 'remove', element: 1111 }),
+    ],
+  })
+  expect(draw(36).match(/to remove 1111/g)).toHaveLength(1)
+  expect(draw(36)).toMatch(/expected +absent +observed by a remove/)
+})

@@ -64,7 +64,7 @@ it('draws a spread, with the nodes that were late or never got the value', () =>
     rows: [
       { nodes: ['n1'], arrivesAt: first, isWrong: false },
       { nodes: ['n2'], arrivesAt: second, isWrong: false },
-      { nodes: ['n3'], arrivesAt: third, note: 'by 20 ms', isWrong: true },
+      { nodes: ['n3'], arrivesAt: third, note: 'at 120 ms', isWrong: true },
       { nodes: ['n4'], isWrong: true },
     ],
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isHintFor, pickNextHint } from '../../../lib/course/track/next-hint.ts'
+import { listHintsFor, pickNextHint } from '../../../lib/course/track/next-hint.ts'
 import { createHints } from '../../support/hints.ts'
 
 const hints = createHints(
@@ -39,5 +39,12 @@ it.each([
   ['protocol', 'message-storm', false],
   ['quiescence', 'message-storm', true],
 ])('whether the hints for %s apply to a %s is %s', (id, reason, applies) => {
-  expect(createHints({ checks: [id] }).some((hint) => isHintFor(hint, { id, reason }))).toBe(applies)
+  expect(listHintsFor(createHints({ checks: [id] }), { id, reason }).length > 0).toBe(applies)
+})
+
+it("prefers the hints that name the likely cause to the check's own", () => {
+  const tagged = createHints({ checks: ['digests'] }, { checks: ['stale-digest'] })
+  const listLevels = (cause: string) =>
+    listHintsFor(tagged, { id: 'digests', cause }).map(({ level }) => level)
+  expect([listLevels('stale-digest'), listLevels('count-as-digest')]).toEqual([[2], [1]])
 })

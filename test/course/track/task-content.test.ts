@@ -34,8 +34,10 @@ describe.each(tasks)('task $number', (task) => {
   })
 
   it('has hints for every check and no unknown checks', async () => {
-    const checkIds = (await loadGrader(task)).checks.map(({ id }) => id)
+    const grader = await loadGrader(task)
+    const checkIds = grader.checks.map(({ id }) => id)
     const hintedIds = new Set(readTaskHints(task).flatMap(({ checks }) => checks))
+    for (const { slug } of grader.mistakes) hintedIds.delete(slug)
     hintedIds.delete(limitsTag)
     hintedIds.delete(unusualDataTag)
     expect(hintedIds).toEqual(new Set(checkIds))

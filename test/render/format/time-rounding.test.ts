@@ -6,12 +6,11 @@ import {
   formatTime,
   formatTimestamp,
 } from '../../../lib/common/format.ts'
-import { formatStepTime } from '../../../lib/report/failure-details.ts'
 
 // Floating point stores each of these halves slightly low.
 it.each([
-  [17_115, '17.12 s', [formatTime, formatStepTime, formatExactTime]],
-  [1005, '1.01 s', [formatTime, formatStepTime, formatShortTime, formatDuration]],
+  [17_115, '17.12 s', [formatTime, formatExactTime]],
+  [1005, '1.01 s', [formatTime, formatShortTime, formatDuration]],
   [10_350, '10.4 s', [formatShortTime, formatDuration]],
   [1000.5, '1.001 s', [formatExactTime, formatTimestamp]],
 ])('every formatter of the same precision rounds %d ms to %s', (ms, text, formatters) => {

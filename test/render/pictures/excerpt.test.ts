@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { escapeOutput } from '../../../lib/cli/process/escape-output.ts'
 import { paintAnsi } from '../../../lib/render/format/paint.ts'
-import { findOpeningRow, renderCalls } from '../../../lib/render/pictures/explanation/calls.ts'
+import { findFirstVisibleRow, renderCalls } from '../../../lib/render/pictures/explanation/calls.ts'
 import type { CallExcerpt } from '../../../lib/report/explanation.ts'
 import { plainStyle } from '../style.ts'
 
@@ -64,13 +64,12 @@ it('counts the lines that it leaves out of a very long function, and keeps the k
   ])
 })
 
-it('opens at the top if it can, and always shows the key line with its notes', () => {
-  const rows = renderCalls(calls, plainStyle(40))
-  expect(findOpeningRow(rows, 7)).toBe(0)
-  expect(findOpeningRow(rows, 5)).toBe(1)
-  const longRows = renderCalls([long], plainStyle(40))
+it('opens at the top, unless that hides a line that threw', () => {
+  expect(findFirstVisibleRow(renderCalls([long], plainStyle(40)), 5)).toBe(0)
+  const longRows = renderCalls([{ ...long, hasThrown: true }], plainStyle(40))
+  expect(findFirstVisibleRow(longRows, 50)).toBe(0)
   for (const height of [1, 2, 10]) {
-    const top = findOpeningRow(longRows, height)
+    const top = findFirstVisibleRow(longRows, height)
     expect(longRows.slice(top, top + height).map(({ text }) => text)).toContain('  50▌ line50()')
   }
 })

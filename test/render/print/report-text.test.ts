@@ -59,8 +59,8 @@ describe('a passing report', () => {
 
 describe('a failing report', () => {
   it.each([
-    ['the first step and its time', '1. 0.00 s  c1 broadcast 42 to n1.\n'],
-    ['the next step and its time', '2. 0.01 s  n1 sent 42 to n2.\n'],
+    ['the first step and its time', '1.  0 ms  c1 broadcast 42 to n1.\n'],
+    ['the next step and its time', '2. 10 ms  n1 sent 42 to n2.\n'],
     ['an unshrunk run without calling it the smallest', 'Failing run: ring-of-6, seed 3.'],
     ['the replay command', 'Replay it: npx workbench replay 1.1-ring-of-6-3'],
     ['the mistake', 'Likely cause: Missing deduplication. Keep a Set'],

@@ -43,7 +43,7 @@ export const mistakes: Mistake[] = [
         const mergeTime = format.time(write.sent.deliveries[0]?.at ?? write.invokedAt)
         const text =
           `${write.node} merged ${format.value(value)} at ${mergeTime}, ` +
-          `but ${format.list(missing)} never received it. ` +
+          `but ${format.list(missing)} didn't have it at the end. ` +
           `Added elements spread, such as ${format.value(example)}, but no merged one did.`
         yield cite([write], text)
       }

@@ -31,7 +31,7 @@ export const mistakes: Mistake[] = [
       const isPeriodic = pairwise(sends).every(([a, b]) => b.body.type === a.body.type && b.at - a.at > 900)
       const text =
         `The broken link dropped ${observer}'s "${ping.body.type}" to ${member} at ${format.time(ping.at)}. ` +
-        `At ${format.time(at)}, ${observer} stopped listing it as alive without asking any other node.`
+        `At ${format.time(at)}, ${observer} stopped listing it as alive. Its timers had sent only their periodic pings.`
       if (sends[0] === ping && isPeriodic) yield cite([ping, suspicion.event], text)
     },
   },

@@ -15,6 +15,11 @@ export const hintCommand = {
     "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. " +
     'You get a nudge, then the approach, and any code last.',
   options: {
+    topic: {
+      flags: '--topic <name>',
+      help: 'show the next hint on the topic with this in its name',
+      conflicts: ['level', 'all'],
+    },
     level: {
       flags: '--level <n>',
       help: "show the task's nth hint",

@@ -1,5 +1,6 @@
+import { groupBy } from '../../../common/collections.ts'
 import { UserError } from '../../../common/user-error.ts'
-import { isHintFor, isSpoiler, pickNextHint } from '../../../course/track/next-hint.ts'
+import { isSpoiler, listHintsFor, pickNextHint, toTopicName } from '../../../course/track/next-hint.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { formatHintTitle, type Hint, readTaskHints } from '../../../course/track/task-text.ts'
@@ -9,7 +10,12 @@ import { findLearner, type Learner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { renderMarkdown } from '../../../render/format/markdown.ts'
 import { wrap, wrapIndented } from '../../../render/format/text.ts'
-import { type CheckResult, listDataFailures, listFailuresAndMissedStars } from '../../../report/report.ts'
+import {
+  addLikelyCause,
+  type CheckResult,
+  listDataFailures,
+  listFailuresAndMissedStars,
+} from '../../../report/report.ts'
 import { loadLastResult } from '../../../submission/load-runs.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { HintInvocation } from './command.ts'
@@ -51,42 +57,79 @@ function showOneHint(
 ): Hint {
   const seen = learner === undefined ? [] : getTaskProgress(learner.progress, task).hintsSeen
   const failed = loadFailedChecks(task, learner)
-  const level = options.level ?? pickNextHint(hints, seen, failed)?.level ?? 1
+  const picked =
+    options.topic === undefined
+      ? pickNextHint(hints, seen, failed)
+      : pickNextHint(findTopic(task, hints, options.topic), seen, [])
+  const level = options.level ?? picked?.level ?? 1
   const hint = hints.find((candidate) => candidate.level === level)
   if (hint === undefined)
     throw new UserError('no-such-hint', `--level must be from 1 to ${hints.length} for task ${task.number}.`)
-  if (options.json) context.printJson(hintToJson(task, hint, hints.length))
-  else {
-    const relatedCheck = failed.find((check) => isHintFor(hint, check))
-    printHint(task, hint, relatedCheck, context)
-    const command = `npx workbench hint ${task.number}`
-    // Without a workspace nothing is recorded, and --level ignores the record, so both continue in order.
-    if (learner === undefined || options.level !== undefined) {
-      context.notify(describeNextHint(hints[level], `${command} --level ${level + 1}`))
-    } else {
-      const nowSeen = [...seen, hint.id]
-      const next = pickNextHint(hints, nowSeen, failed)
-      const isNew = next !== undefined && !nowSeen.includes(next.id)
-      context.notify(describeNextHint(isNew ? next : undefined, command))
-    }
+  if (options.json) {
+    context.printJson(hintToJson(task, hint, hints.length))
+    return hint
   }
+  printHint(
+    task,
+    hint,
+    failed.find((check) => listHintsFor(hints, check).includes(hint)),
+    context,
+  )
+
+  const nowSeen = [...seen, hint.id]
+  const unseen = hints.filter(({ id }) => !nowSeen.includes(id))
+  function offer(next: Hint | undefined, option = ''): void {
+    const ending = unseen.length === 0 ? 'That was the last hint.' : 'This topic has no further hints.'
+    context.notify(
+      `\n${next ? describeNextHint(next, `npx workbench hint ${task.number}${option}`) : ending}`,
+    )
+  }
+  // Without a workspace nothing is recorded, and --level ignores the record, so both continue in order.
+  if (learner === undefined || options.level !== undefined) offer(hints[level], ` --level ${level + 1}`)
+  else if (options.topic !== undefined) {
+    // The code for several topics often has a topic of its own.
+    const next =
+      unseen.find(({ topic }) => topic === hint.topic) ??
+      unseen.find(
+        (other) =>
+          isSpoiler(other) && other.level > level && other.checks.some((id) => hint.checks.includes(id)),
+      )
+    offer(next, next && ` --topic ${toTopicName(next.topic)}`)
+  } else offer(unseen.find((other) => other === pickNextHint(hints, nowSeen, failed)))
   return hint
+}
+
+/** The hints of the topic with this name, or of the only topic whose name contains it. */
+function findTopic(task: Task, hints: Hint[], name: string): Hint[] {
+  const topics = groupBy(hints, ({ topic }) => toTopicName(topic))
+  const wanted = toTopicName(name)
+  const [match = '', ...others] = [...topics.keys()].filter((topic) => topic.includes(wanted))
+  const found = topics.get(others.length === 0 ? match : wanted)
+  if (found) return found
+  throw new UserError(
+    'no-such-hint',
+    `--topic must name one of task ${task.number}'s topics: ${[...topics.keys()].join(', ')}.`,
+  )
 }
 
 function hintToJson(task: Task, { level, topic, step, text }: Hint, hintCount: number) {
   return { task: task.number, level, of: hintCount, topic, step, text }
 }
 
-function describeNextHint(next: Hint | undefined, command: string): string {
-  if (next === undefined) return '\nThat was the last hint.'
-  return isSpoiler(next) ? `\nThe next hint shows code: ${command}` : `\nNext hint: ${command}`
+function describeNextHint(next: Hint, command: string): string {
+  return isSpoiler(next) ? `The next hint shows code: ${command}` : `Next hint: ${command}`
 }
 
-function loadFailedChecks(task: Task, learner: Learner | undefined): CheckResult[] {
+function loadFailedChecks(task: Task, learner: Learner | undefined) {
   // After a reset, the last result is about code that is gone.
   if (learner === undefined || !isTaskStarted(learner.workspace, task)) return []
   const last = loadLastResult(task, learner.workspace)
-  return last ? [...listDataFailures(last.report), ...listFailuresAndMissedStars(last.report)] : []
+  if (!last) return []
+  const { report } = last
+  return addLikelyCause(
+    [...listDataFailures(report), ...listFailuresAndMissedStars(report)],
+    report.mistakes[0],
+  )
 }
 
 function printHint(

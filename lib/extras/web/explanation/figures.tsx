@@ -35,7 +35,7 @@ function Spread({ value, record, from, to, limitAt, rows, partitions }: PictureO
   const span = (start: number, end: number) => ({ left: toX(start), right: `calc(100% - ${toX(end)})` })
   const caption = [
     `The spread of ${formatObserved({ value, record })}`,
-    limitAt !== undefined && `the dashed line is the limit, ${formatTime(limitAt - from)}`,
+    limitAt !== undefined && `the dashed line is the deadline, ${formatTime(limitAt)}`,
     partitions.length > 0 && 'shading is a partition',
   ]
   return (

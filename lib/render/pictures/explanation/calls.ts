@@ -7,8 +7,8 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { measureIndent, renderFoldedLine, renderSourceLine } from './code.ts'
 import { renderRule, toOneLine } from './row.ts'
 
-/** `title` is that of the row's call. The flags are set only in the first call, and `hasRun` only on a line's first row. */
-export type CodeRow = { text: string; title: string; hasRun?: boolean; isKey?: boolean }
+/** `title` is that of the row's call. `isError` marks the line at which the first call threw, with its notes. */
+export type CodeRow = { text: string; title: string; isError?: boolean | undefined }
 
 type CallsLayout = {
   /** Gives a row of their own only to the key line's notes. The others appear if they fit beside their lines. */
@@ -29,7 +29,7 @@ export function renderCalls(calls: CallExcerpt[], style: RenderOptions, layout: 
 }
 
 function renderFunctions(
-  { keyLine, functions }: CallExcerpt,
+  { keyLine, hasThrown, functions }: CallExcerpt,
   style: RenderOptions,
   {
     isCompact,
@@ -56,11 +56,8 @@ function renderFunctions(
       const isKey = isFirst && code.file === keyLine.file && line.line === keyLine.line
       const followsGap = line === lines[0] && hasGap
       const overflow = isCompact && !isKey ? 'shorten' : 'next-row'
-      const [first = '', ...rest] = renderSourceLine({ ...line, followsGap }, style, { dedent, overflow })
-      rows.push(
-        { text: first, hasRun: line.hasRun && isFirst, isKey },
-        ...rest.map((text) => ({ text, isKey })),
-      )
+      for (const text of renderSourceLine({ ...line, followsGap }, style, { dedent, overflow }))
+        rows.push({ text, isError: isKey && hasThrown })
     }
   }
   return rows
@@ -96,14 +93,9 @@ function dim(tokens: SyntaxToken[], skipped: ColumnRange | undefined): SyntaxTok
   ]
 }
 
-/** The top row of the view that has the key line and the most executed lines. A view that starts at the handler wins a tie. */
-export function findOpeningRow(rows: CodeRow[], height: number): number {
-  const keyStart = rows.findIndex(({ isKey }) => isKey)
-  const keyEnd = rows.findLastIndex(({ isKey }) => isKey) + 1
-  const last = Math.max(0, Math.min(keyStart, rows.length - height))
-  const first = Math.min(last, Math.max(0, keyEnd - height))
-  const countRun = (top: number) => rows.slice(top, top + height).filter(({ hasRun }) => hasRun).length
-  const measureOffCenter = (top: number) => (top === 0 ? -1 : Math.abs(top + height / 2 - keyStart))
-  const tops = Array.from({ length: last - first + 1 }, (_, index) => first + index)
-  return tops.sort((a, b) => countRun(b) - countRun(a) || measureOffCenter(a) - measureOffCenter(b))[0] ?? 0
+/** A view opens at the top, unless it must scroll to show the line that threw. */
+export function findFirstVisibleRow(rows: CodeRow[], height: number): number {
+  const errorStart = rows.findIndex(({ isError }) => isError)
+  const errorEnd = rows.findLastIndex(({ isError }) => isError) + 1
+  return Math.max(0, Math.min(errorStart, errorEnd - height))
 }

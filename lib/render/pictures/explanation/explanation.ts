@@ -5,7 +5,7 @@ import { describeUnusualData } from '../../../report/unusual-data.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { attachUnits, sanitize, truncateStart, wrap, wrapIndented } from '../../format/text.ts'
-import { findOpeningRow, renderCalls } from './calls.ts'
+import { findFirstVisibleRow, renderCalls } from './calls.ts'
 import { renderFigure } from './figures.ts'
 import { type EventBlock, fitEvents } from './fit-events.ts'
 import { renderRule, toOneLine } from './row.ts'
@@ -92,7 +92,7 @@ export function layOutExplanation(
     lines.push(...cause)
     return lines.length <= height ? lines : [...lines.slice(0, height - 1), symbols.ellipsis]
   }
-  return { codeRows: code.length, visibleRows, openingRow: findOpeningRow(code, visibleRows), draw }
+  return { codeRows: code.length, visibleRows, openingRow: findFirstVisibleRow(code, visibleRows), draw }
 }
 
 function renderScrollRule({ above = 0, below = 0 }, isZoomed: boolean, style: RenderOptions): string {
@@ -127,9 +127,9 @@ function renderEventPane(
   const lifelines = placeLifelines(picture.kind === 'sequence' ? picture.nodes : [], style)
   const outcome = picture.kind === 'sequence' ? renderOutcome(picture, lifelines, style) : []
   const blocks = events.map((event, index): EventBlock => {
-    const render = (changes: NodeChange[]) => [
+    const render = (changes: NodeChange[], arrow = event.arrow) => [
       ...renderEvent(
-        { ...event, changes },
+        { ...event, changes, arrow },
         lifelines,
         index === selected && (hasCode || height < Infinity),
         style,
@@ -141,6 +141,7 @@ function renderEventPane(
       event,
       full: render(event.changes),
       brief: render(event.changes.filter(({ isVariable }) => !isVariable || event.kind === 'timer')),
+      bare: event.arrow?.outcome === 'dropped' ? render([], { ...event.arrow, remark: undefined }) : [],
     }
   })
   const head = [

@@ -38,7 +38,7 @@ function renderSpread(
     : 0
   const toColumn = (at: number) => start + Math.round(((at - from) / (to - from || 1)) * (length - 1))
   const parts = [
-    limitAt !== undefined && `${symbols.axis.vertical} is the limit, ${formatTime(limitAt - from)}`,
+    limitAt !== undefined && `${symbols.axis.vertical} is the deadline, ${formatTime(limitAt)}`,
     partitions.length > 0 && `${symbols.network.partition} is a partition`,
   ]
   // Without a timeline, there are no marks to explain.

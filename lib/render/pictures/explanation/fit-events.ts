@@ -3,8 +3,8 @@ import { pluralize } from '../../../common/format.ts'
 import type { ExplainedEvent, Explanation } from '../../../report/explanation.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 
-/** An event's rows, with and without the variables that it changed. */
-export type EventBlock = { event: ExplainedEvent; full: string[]; brief: string[] }
+/** An event's rows, with and without the variables that it changed. `bare` is a lost message's arrow alone. */
+export type EventBlock = { event: ExplainedEvent; full: string[]; brief: string[]; bare: string[] }
 
 /**
  * Fills `height` rows with the selected event, then with the others by priority, and last with their variables.
@@ -27,7 +27,10 @@ export function fitEvents(
   const draw = (index: number, rows: string[]) => {
     if (drawn.with(index, rows).flat().length <= height) drawn[index] = rows
   }
-  for (const [index, { brief }] of order.slice(1)) draw(index, brief)
+  for (const [index, { bare, brief }] of order.slice(1)) {
+    draw(index, bare)
+    draw(index, brief)
+  }
   for (const [index, { full }] of order) draw(index, full)
 
   const describeSide = (arrow: string, side: number) => {

@@ -109,7 +109,12 @@ class ElementModel {
     if (this.#findPossibleAdds(node, eventId).length === 0) {
       if (canceled.size === 0) return { expected: 'absent', reason: 'not-added' }
       if (this.#spec.removeCancels === 'all') return { expected: 'absent', reason: 'tombstone' }
-      return { expected: 'absent', reason: 'tag-removed', add: [...canceled].at(-1) }
+      // Reads don't show which of several adds survived.
+      return {
+        expected: 'absent',
+        reason: 'tag-removed',
+        add: canceled.size === 1 ? [...canceled][0] : undefined,
+      }
     }
     const removes = this.#removes.filter((remove) => this.#canReach(remove, node, eventId))
     const add = [...observed].findLast((add) => this.#survives(add, removes))

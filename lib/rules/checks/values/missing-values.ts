@@ -6,7 +6,7 @@ import { containsValue, type Operation } from '../../../simulator/trace/trace-in
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { usesCustomEncoding } from './encoded-values.ts'
-import { explainStalledLink, summarizeSends } from './stalled-link.ts'
+import { describeLastLoss, explainStalledLink, summarizeSends } from './stalled-link.ts'
 import { explainUntracedWrite } from './untraced-write.ts'
 
 /** Traces a value from the client's write to the point where it stopped spreading toward the `missing` nodes. */
@@ -48,7 +48,7 @@ export function explainMissingValue(run: Run, value: Value, missing: string[], w
   if (node === undefined || span === undefined) return [...steps, ...summarize()]
   const { startEvent, endEvent: loss } = span
   if (node !== origin) steps.push(describeArrival(run, startEvent))
-  if (loss?.kind === 'forget') return [...steps, step.cause(step.stateChanged(loss))]
+  if (loss?.kind === 'forget') return [...steps, describeLastLoss(run, loss)]
   if (loss?.kind !== 'crash') return steps
   const lacking = run.replicas.nodesMissing(value)
   const holders = [...learned.values()].filter(

@@ -1,4 +1,11 @@
-import { formatList, formatTime, formatValue, pluralize } from '../../../common/format.ts'
+import {
+  formatExactTime,
+  formatList,
+  formatObserved,
+  formatTime,
+  formatValue,
+  pluralize,
+} from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
@@ -103,12 +110,25 @@ function describeSenderLoss(run: Run, link: StalledLink, { transmission }: Attem
   const { from, to, value, since, until } = link
   const loss = run.replicas.spansOf(from, value).at(-1)?.endEvent
   if (loss === undefined || loss.at > until) return undefined
-  if (loss.kind === 'forget') return [step.cause(step.stateChanged(loss))]
+  if (loss.kind === 'forget') return [describeLastLoss(run, loss)]
   if (loss.kind !== 'crash') return undefined
   if (!transmission && !link.isEncoded && until >= run.endsAt)
     return [step.neverSent(since.at, from, to, value), step.fault(loss)]
   const text = `${to} didn't get ${formatValue(value)} from another node${formatDeadline(run, link)}.`
   return [step.fault(loss), step.missing(loss.at, text, { node: to, value })]
+}
+
+/** A node can discard a value many times, and another check may report the first of them. */
+export function describeLastLoss(run: Run, loss: EventOf<'forget'>): Step {
+  const last = step.cause(step.stateChanged(loss))
+  const first = run.replicas
+    .spansOf(loss.node, loss.value)
+    .find(({ endEvent }) => endEvent?.kind === 'forget')
+  if (first === undefined || first.endEvent === loss) return last
+  return {
+    ...last,
+    text: `${loss.node} lost ${formatObserved(loss)} again. The first time was at ${formatExactTime(first.to)}.`,
+  }
 }
 
 /** The last step, if the sender pushed the value, and nothing else happened on the link. */

@@ -26,7 +26,7 @@ export function getHintKeymap({ level }: HintsState, state: AppState): Keymap {
           'hint',
           next && !task.progress.hints.includes(next.id)
             ? requestHint(next)
-            : unavailable('There are no more hints.'),
+            : unavailable('There are no more hints about the checks.'),
           'Show another hint (hints for failed checks come first)',
           'next hint',
         ),

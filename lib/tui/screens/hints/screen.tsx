@@ -1,8 +1,8 @@
 import { Box, Text } from 'ink'
-import { isHintFor, isSpoiler, listSeenHints } from '../../../course/track/next-hint.ts'
+import { formatExactTime } from '../../../common/format.ts'
+import { isSpoiler, listHintsFor, listSeenHints } from '../../../course/track/next-hint.ts'
 import { formatHintTitle, type Hint } from '../../../course/track/task-text.ts'
 import { sanitize } from '../../../render/format/text.ts'
-import { formatStepTime } from '../../../report/failure-details.ts'
 import type { CheckResult } from '../../../report/report.ts'
 import { ScrollMarkdown } from '../../kit/components/markdown.tsx'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -35,7 +35,7 @@ function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
   const hint = hints[position]
   if (!hint) return null
   const failed = listFailedChecks(run)
-  const check = failed.find((other) => isHintFor(hint, other)) ?? failed[0]
+  const check = failed.find((other) => listHintsFor(hints, other).includes(hint)) ?? failed[0]
   const isLarge = size.columns >= 120 && size.rows >= 34
   const seen = listSeenHints(hints, task.progress.hints)
   const topics = [...new Set(hints.map(({ topic }) => topic))]
@@ -86,7 +86,7 @@ function FailedCheck({ check, hasSteps }: { check: CheckResult; hasSteps: boolea
       <Text>{sanitize(check.message)}</Text>
       {hasSteps &&
         check.steps?.map(({ at, text }) => (
-          <Field key={at + text} label={paint('quiet', formatStepTime(at).padStart(10))} labelWidth={11}>
+          <Field key={at + text} label={paint('quiet', formatExactTime(at).padStart(10))} labelWidth={11}>
             {sanitize(text)}
           </Field>
         ))}

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { createCrashCheck } from '../../../report/crash-check.ts'
 import {
+  addLikelyCause,
   type CheckResult,
   type Diagnosis,
   failedChecks,
@@ -31,13 +32,16 @@ export function listFailingRuns(run: RunState): Failure[] {
 }
 
 /** Includes missed stars. The check on display comes first, after the unusual data that explains it. */
-export function listFailedChecks(run: RunState | undefined): CheckResult[] {
+export function listFailedChecks(run: RunState | undefined) {
   const shown = run?.viewer?.focus?.check
   const report = getReport(run)
   const failed = report ? listFailuresAndMissedStars(report) : []
-  const isDataRelevant = run && (!shown || getDiagnosis(run))
-  const data = report && isDataRelevant ? listDataFailures(report) : []
-  return [...data, ...(shown ? [shown] : []), ...failed]
+  const isDiagnosed = run && (!shown || getDiagnosis(run))
+  const data = report && isDiagnosed ? listDataFailures(report) : []
+  return addLikelyCause(
+    [...data, ...(shown ? [shown] : []), ...failed],
+    isDiagnosed ? report?.mistakes[0] : undefined,
+  )
 }
 
 export function findRequired(checks: CheckResult[]): CheckResult | undefined {

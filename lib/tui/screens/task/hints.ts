@@ -1,4 +1,4 @@
-import { isHintFor, listSeenHints, pickNextHint } from '../../../course/track/next-hint.ts'
+import { listHintsFor, listSeenHints, pickNextHint } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import { listFailedChecks } from '../run/failures.ts'
 import type { TaskState } from './state.ts'
@@ -11,8 +11,8 @@ export function getNextHint({ hints, progress, run }: TaskState): Hint | undefin
 export function getOpeningHint(task: TaskState): Hint | undefined {
   const [failed] = listFailedChecks(task.run)
   const seen = listSeenHints(task.hints, task.progress.hints)
-  const isRelevant = (hint: Hint) => failed !== undefined && isHintFor(hint, failed)
-  const nudge = task.hints.find(isRelevant)
+  const relevant = failed ? listHintsFor(task.hints, failed) : []
+  const [nudge] = relevant
   if (nudge === undefined) return seen.at(-1) ?? getNextHint(task)
-  return seen.includes(nudge) ? seen.findLast(isRelevant) : nudge
+  return seen.includes(nudge) ? seen.findLast((hint) => relevant.includes(hint)) : nudge
 }

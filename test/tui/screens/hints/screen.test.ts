@@ -12,7 +12,7 @@ it('records each new hint, but not reopening or browsing', async () => {
   expect(await press('esc', 'h', 'left')).toContain('Is this value new?')
   expect(await press('right', 'right')).toContain("You haven't seen this hint yet.")
   expect(services.progress.hints).toEqual(['1', '2'])
-  expect(await press('o', 'h')).toContain('There are no more hints.')
+  expect(await press('o', 'h')).toContain('There are no more hints about the checks.')
 })
 
 it('starts with the failed check, and returns to the run screen', async () => {
