@@ -5,11 +5,11 @@
 // tsc notices that only where a function must return a value. Biome's useExhaustiveSwitchCases infers types by itself,
 // so it misses some of our unions and rejects some complete switches. This asks the compiler instead.
 import path from 'node:path'
-import { isCaseClause, isSwitchStatement } from 'typescript/unstable/ast/is'
-import { API } from 'typescript/unstable/sync'
+import { isCaseClause, isSwitchStatement } from 'typescript/ast/is'
+import { API } from 'typescript/sync'
 
-/** @import { Node, SwitchStatement } from 'typescript/unstable/ast' */
-/** @import { Checker } from 'typescript/unstable/sync' */
+/** @import { Node, SwitchStatement } from 'typescript/ast' */
+/** @import { Checker } from 'typescript/sync' */
 
 function findSwitches(/** @type {Node} */ node, /** @type {SwitchStatement[]} */ found = []) {
   if (isSwitchStatement(node)) found.push(node)
@@ -33,9 +33,9 @@ function listMissingCases(/** @type {Checker} */ checker, /** @type {SwitchState
 const config = path.resolve(process.argv[2] ?? 'tsconfig.json')
 const api = new API({ cwd: path.dirname(config) })
 try {
-  const project = api.updateSnapshot({ openProjects: [config] }).getProject(config)
+  const project = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config)
   if (project === undefined) throw new Error(`Couldn't load ${config}.`)
-  for (const file of project.rootFiles) {
+  for (const file of project.parsedCommandLine.fileNames) {
     const source = project.program.getSourceFile(file)
     if (!source?.text.includes('switch')) continue
     for (const statement of findSwitches(source)) {

@@ -40,15 +40,33 @@ export function loadLastResult(task: Task, workspace: Workspace): SavedResult | 
   return { ...saved, report: { ...saved.report, file: taskFilePath(workspace, task) } }
 }
 
+/** The latest result of `other`, and then that of the workspace file, of which it may be a fixed copy. */
+function listLastResults(task: Task, workspace: Workspace, other: TaskSubmission | undefined): SavedResult[] {
+  const own =
+    other && validate(savedResultSchema, readRun(workspace, getRunKey(getResultKey(task.number), other)))
+  return [own, loadLastResult(task, workspace)].filter((result) => result !== undefined)
+}
+
 /** The ID of the run that the task's latest grading failed on, if there is one. */
-export function findLastFailure(task: Task, workspace: Workspace): string | undefined {
-  const run = loadFailedResult(task, workspace)?.run
+export function findLastFailure(
+  task: Task,
+  workspace: Workspace,
+  other?: TaskSubmission,
+): string | undefined {
+  const run = listLastResults(task, workspace, other).find(hasFailed)?.run
   return run && runIdForPlan(task.number, run.plan)
 }
 
 /** The ID of the run in which the task's latest grading missed this star, if it did. */
-export function findLastStarMiss(task: Task, workspace: Workspace, star: string): string | undefined {
-  return loadLastResult(task, workspace)?.report.checks.find(({ id }) => id === star)?.replay
+export function findLastStarMiss(
+  task: Task,
+  workspace: Workspace,
+  star: string,
+  other?: TaskSubmission,
+): string | undefined {
+  return listLastResults(task, workspace, other)
+    .flatMap(({ report }) => report.checks)
+    .find(({ id, replay }) => id === star && replay)?.replay
 }
 
 /** The task's latest result, if it has a failing run, and `file` is the graded file and hasn't changed since. */
@@ -57,16 +75,17 @@ export async function findCurrentFailure(
   file: string,
   workspace: Workspace,
 ): Promise<SavedResult | undefined> {
-  const result = loadFailedResult(task, workspace)
-  if (result?.run === undefined || resolveLinks(file) !== resolveLinks(result.report.file)) return undefined
+  const result = loadLastResult(task, workspace)
+  if (
+    result?.run === undefined ||
+    !hasFailed(result) ||
+    resolveLinks(file) !== resolveLinks(result.report.file)
+  )
+    return undefined
   return (await isCurrentResult(result)) ? result : undefined
 }
 
-function loadFailedResult(task: Task, workspace: Workspace): SavedResult | undefined {
-  const result = loadLastResult(task, workspace)
-  const verdict = result?.report.verdict
-  return verdict === 'passed' || verdict === 'inconclusive' ? undefined : result
-}
+const hasFailed = ({ report: { verdict } }: SavedResult) => verdict !== 'passed' && verdict !== 'inconclusive'
 
 /** Repeats the run that a saved report displays. The report refers to events by ID, so no other run will do. */
 export async function reproduceRun(

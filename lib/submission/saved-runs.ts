@@ -28,7 +28,7 @@ export function findWorkspaceForRuns(
   return workspace ?? locateWorkspace(cwd)
 }
 
-/** Saves the plans of the runs that a report references, for replay. For a workspace file, also saves the report. */
+/** Saves a report, and the plans of the runs that it references, for replay. */
 export function saveRuns(submission: TaskSubmission, result: GradeResult, session: UserSession): void {
   const workspace = findWorkspaceForRuns(submission, session)
   if (workspace === undefined) return
@@ -41,9 +41,10 @@ export function saveRuns(submission: TaskSubmission, result: GradeResult, sessio
         plan,
         programHash: report.programHash,
       } satisfies SavedRun)
-    if (submission.workspace === undefined) return
     const run = featuredRun && bundle && toSavedFeaturedRun(featuredRun, bundle)
-    saveRun(workspace, getResultKey(report.task), { report, run } satisfies z.infer<typeof savedResultSchema>)
+    saveRun(workspace, getRunKey(getResultKey(report.task), submission), { report, run } satisfies z.infer<
+      typeof savedResultSchema
+    >)
   } catch (error) {
     // A failed save doesn't invalidate the verdict.
     if (!(error instanceof UserError)) throw error

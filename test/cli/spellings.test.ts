@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { commands } from '../../lib/cli/commands.ts'
 import { listAliases } from '../../lib/cli/options/command-names.ts'
@@ -11,6 +13,7 @@ it.each([
   'grade',
   'hint',
   'start 1',
+  'next',
   'hints 1.1',
   'fanout 100',
   'fanout --nodes 100 --target 99%',
@@ -58,6 +61,9 @@ it("points at a test file's own import, and says how to run it", async () => {
   const cwd = await createDirWithWorkspace()
   const { stdout } = await runWorkbench('grade 1.1 gossip-workspace/tests/example.test.ts --json', { cwd })
   expect(stdout).toMatch(/example\.test\.ts:1:.*npx vitest run/)
+  expect((await runWorkbench('grade gossip-workspace/tests/example.test.ts', { cwd })).stderr).toContain(
+    'vitest',
+  )
 })
 
 it('goes through a topic by name, and calls no hint the last while others are unseen', async () => {
@@ -106,4 +112,16 @@ it.each([
 it('gives each name to only one command', () => {
   const names = commands.flatMap((command) => [command.name, ...listAliases(command)])
   expect([...new Set(names)]).toEqual(names)
+})
+
+it("replays another file's last failure by its task", async () => {
+  const cwd = await createDirWithWorkspace()
+  writeFileSync(
+    join(cwd, 'mine.js'),
+    "export default (node) => node.on('echo', () => ({ type: 'echo_ok', echo: 1 }))",
+  )
+  const codes: number[] = []
+  for (const command of ['grade 0.1 mine.js', 'replay 0.1 --file mine.js', 'replay 0.1'])
+    codes.push((await runWorkbench(command, { cwd })).code)
+  expect(codes).toEqual([1, 1, 2])
 })

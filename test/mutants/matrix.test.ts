@@ -30,8 +30,8 @@ it('has the same known gaps as docs/grading.md', () => {
   const guide = readFileSync(new URL('../../docs/grading.md', import.meta.url), 'utf8')
   const section = guide.split(/^## /m).find((text) => text.startsWith('Known gaps\n'))
   expect(section).toBeDefined()
-  const documented = [...String(section).matchAll(/^\| `(.+?)` \|.*\| (.+) \|$/gm)].flatMap(
-    ([, defect, numbers = '']) => numbers.split(', ').map((task) => `${defect} ${task}`),
+  const documented = [...String(section).matchAll(/^\| (\S+) \|.*\| `(.+)` \|$/gm)].map(
+    ([, task, defect]) => `${defect} ${task}`,
   )
   expect(documented.sort()).toEqual(
     cells

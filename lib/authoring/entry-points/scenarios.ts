@@ -103,6 +103,7 @@ export {
   midExchangeScenario,
   overtakenScenario,
   type ReplicaWrite,
+  sameValueScenario,
   twoReplicaScenarios,
 } from '../../rules/scenarios/writes.ts'
 export { createRng, type Rng } from '../../simulator/random.ts'

@@ -25,6 +25,12 @@ export function toDiskError(error: unknown, path: string): UserError | undefined
     case 'ENOSPC':
     case 'EDQUOT':
       return createDiskFullError(path)
+    case 'EFBIG':
+      return new UserError(
+        'file-too-large',
+        `Can't write ${path}: it would exceed the file size limit. Raise that limit (\`ulimit -f\`) and try again.`,
+        3,
+      )
     case 'EACCES':
     case 'EPERM':
       return new UserError(

@@ -7,17 +7,30 @@ import { getCheckTally } from './tally.ts'
 
 type Part = { check: Check; result: CheckResult; isPlanned: boolean }
 
+/** How a part can turn out. A check reports the one that comes first. */
+const ranks = [
+  'leading',
+  'failed',
+  'skipped',
+  'passed',
+  'nothing-to-judge',
+  'unplanned',
+  'not-applicable',
+] as const
+
 /** One result for each check. A check with several parts takes the worst result of those that applied. */
 export function listCheckResults(selection: Selection, task: string): CheckResult[] {
   const parts = summarizeParts(selection, task)
   const hasPassed = parts.every(allowsPass)
-  const rank = ({ check, result: { status, notApplicable, nothingToJudge }, isPlanned }: Part) => {
-    if (check === selection.failure?.check) return 0
-    if (notApplicable || !isPlanned) return notApplicable ? 6 : 5
+  const classify = ({ check, result: { status, notApplicable, nothingToJudge }, isPlanned }: Part) => {
+    if (check === selection.failure?.check) return 'leading'
+    if (notApplicable) return 'not-applicable'
+    if (!isPlanned) return 'unplanned'
     // A correct design may give one part nothing to judge. In a failing program, the code for that part may be missing.
-    if (nothingToJudge && hasPassed) return 4
-    return { failed: 1, skipped: 2, passed: 3 }[status]
+    if (nothingToJudge && hasPassed) return 'nothing-to-judge'
+    return status
   }
+  const rank = (part: Part) => ranks.indexOf(classify(part))
   return uniqueById(selection.tally.grader.checks).map(({ id }) => {
     const ranked = parts.filter(({ check }) => check.id === id).sort((a, b) => rank(a) - rank(b))
     const worst = (ranked[0] as Part).result

@@ -21,7 +21,8 @@ export function renderRaceTimeline(
 ): string[] {
   const events = scenes.slice(1, -1)
   const position = scenes.indexOf(current) - 1
-  const widths = fitColumns(events, position, width - labelWidth)
+  // The result counts the writes, which come first.
+  const widths = fitColumns(events, current.kind === 'end' ? 0 : position, width - labelWidth)
   const visible = events.filter((scene) => widths.has(scene))
   const getWidth = (scene: RaceScene) => widths.get(scene) ?? 0
   const lost = events.slice(0, position + 1).flatMap((scene) => findDroppedItems(demo, scene, 'lww'))

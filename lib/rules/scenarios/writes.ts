@@ -209,6 +209,21 @@ const lookalikeStoresScenario = (buildPlan: BuildPlan) => ({
   },
 })
 
+/**
+ * Exposes a store whose digest or merge compares only values. The first write gets `spreadMs` to spread. A partition then
+ * outlasts any push of the second, so only a comparison can find its newer version.
+ */
+export const sameValueScenario = (buildPlan: BuildPlan, spreadMs = convergeWithinMs) => ({
+  name: 'same-value',
+  title: 'Two replicas agree on a key. During a 10 s partition, a client writes the same value to it again.',
+  plan() {
+    const first = { at: 110, node: 'n1', key: 'x', value: 78_001 }
+    const from = spreadMs + 400
+    const again = { ...first, at: from + 117 }
+    return planPartitionedWrites(planWrites(buildPlan, [first, again]), from, again.at, 10_000)
+  },
+})
+
 const quietMs = 30_000
 const backlogSize = 110
 

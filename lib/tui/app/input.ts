@@ -115,6 +115,8 @@ export function createInput(
     if (binding !== undefined) return trigger(binding, key)
     const character = key === 'space' ? ' ' : key
     if ([...character].length === 1 && keymap.typed !== undefined) handleIntent(keymap.typed(character))
+    else if (/^[a-z]$/.test(key) && findBinding(keymap, '?'))
+      notify(`${key} does nothing here. Press ? to see the keys.`)
   }
 
   /** Types into the focused text field. Pasted text never triggers key bindings. */

@@ -7,10 +7,13 @@ import { type Cell, isGap } from './cells.ts'
 /** Rewrites the rows of the table under "Known gaps" in docs/grading.md. */
 export function writeKnownGaps(cells: Cell[]): void {
   const file = path.join(findPackageRoot(), 'docs/grading.md')
-  const rows = defects.flatMap(({ name, summary }) => {
-    const tasks = cells.filter((cell) => cell.defect === name && isGap(cell)).map(({ task }) => task)
-    return tasks.length === 0 ? [] : `| \`${name}\` | ${summary} | ${tasks.join(', ')} |\n`
-  })
+  const rows = defects
+    .flatMap(({ name, summary }) =>
+      cells
+        .filter((cell) => cell.defect === name && isGap(cell))
+        .map(({ task }) => `| ${task} | ${summary} | \`${name}\` |\n`),
+    )
+    .sort()
   const table = /(## Known gaps\n[\s\S]*?--- \|\n)(\|.*\n)*/
   writeFileSync(
     file,

@@ -24,6 +24,7 @@ import {
   type Scenario,
   type ScenarioRun,
   type Swarm,
+  sameValueScenario,
   sampleKeys,
   standardRuns,
   stepHotClock,
@@ -272,6 +273,15 @@ export const scenarios: Scenario[] = [
     title: 'Four nodes in vv mode; clients c1 and c11 write to the keys "1x" and "x".',
     plan: planAmbiguousNames,
   },
+  ...(['vv', 'lww'] as const).map((mode) => ({
+    ...sameValueScenario(({ nodes, writes, keys, lastAt }) => {
+      const workload = new VersionedWorkload(nodes)
+      workload.setMode(mode)
+      for (const { at, node, key, value } of writes) workload.write({ at, ...via(node), key, value })
+      return planReadsAfter(workload, lastAt, keys)
+    }),
+    name: `same-value-${mode}`,
+  })),
   lateAckScenario(({ nodes, writes, keys, faults, faultFreeAt }) => {
     const workload = new VersionedWorkload(nodes)
     for (const { at, node, key, value } of writes) workload.write({ at, ...via(node), key, value })

@@ -76,7 +76,10 @@ export function* converges(run: Run, withinMs = convergeWithinMs) {
   )
   if (hasEarlyCrash) yield skip('a node crashed before the writes had to have spread')
   else if (intervals.length === 0) yield skip('the run ends before the convergence deadline')
-  else for (const interval of intervals) yield* findMissingWinners(run, interval, withinMs)
+  else {
+    for (const interval of intervals) yield* findMissingWinners(run, interval, withinMs)
+    for (const interval of intervals) yield* findOldTimestamps(run, interval, withinMs)
+  }
 }
 
 const causeClauses: Partial<Record<QuietInterval['cause'], string>> = {
@@ -124,6 +127,49 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
   }
 }
 
+/** Fails for each read that has the winning value, but with the `ts` of an earlier write of that value. */
+function* findOldTimestamps(run: Run, interval: QuietInterval, withinMs: number) {
+  const { deadline, cause } = interval
+  const writesByEntry = groupBy(getWrites(run), ({ entryId }) => entryId)
+  const reads = groupSettledReads(run, interval)
+  for (const write of listWinners(run, deadline)) {
+    const { key, entryId, ts } = write
+    for (const read of reads.get(key) ?? []) {
+      const { node, reply } = read
+      const old = writesByEntry.get(entryId)?.find((other) => other.ts < ts && other.ts === reply?.body.ts)
+      if (old === undefined) continue
+      const heard = run
+        .messages({ from: write.node, to: node, since: deadline - withinMs, until: deadline })
+        .find(({ deliveries }) => deliveries.length > 0)
+      yield fail({
+        reason: 'old-timestamp',
+        message:
+          `${format.time(withinMs)} after ${causeClauses[cause] ?? 'the last fault'}, ` +
+          `every node should have ${formatKeyValue(write)} with ts ${ts}. ${node} still had the earlier write's ts, ${old.ts}.`,
+        at: read.invokedAt,
+        key,
+        nodes: [node],
+        expected: ts,
+        actual: old.ts,
+        steps: [
+          describeWrite(old, ` and got ts ${old.ts}`),
+          step.decisive(describeWrite(write, ` and got ts ${ts}`)),
+          heard && step.cause(step.received(heard)),
+          step.decisive(step.replied(read)),
+        ],
+      })
+    }
+  }
+}
+
+/** The clients' reads during the interval, by key. */
+function groupSettledReads(run: Run, { deadline, until }: QuietInterval) {
+  const reads = run
+    .requests('kv_read')
+    .filter(({ invokedAt, reply }) => invokedAt >= deadline && reply && reply.at < until)
+  return groupBy(reads, ({ request }) => request.key)
+}
+
 /** Steps for the writer's restart, if any, and its first write before it. That may be why peers ignore it now. */
 function describeRestart(run: Run, write: StoreWrite): Step[] {
   const restart = findRestartBefore(run, write)
@@ -135,12 +181,10 @@ function describeRestart(run: Run, write: StoreWrite): Step[] {
 type KeyState = { node: string; at: number; value: Json | undefined }
 
 /** Returns what the nodes had for a key during the interval, as far as the observer or a client saw. */
-function createStateReader(run: Run, { deadline, until }: QuietInterval): (key: string) => KeyState[] {
+function createStateReader(run: Run, interval: QuietInterval): (key: string) => KeyState[] {
+  const { deadline, until } = interval
   const history = getStoreHistory(run)
-  const settledReads = run
-    .requests('kv_read')
-    .filter(({ invokedAt, reply }) => invokedAt >= deadline && reply && reply.at < until)
-  const reads = groupBy(settledReads, ({ request }) => request.key)
+  const reads = groupSettledReads(run, interval)
   const observe = (node: string, key: string): KeyState[] => {
     const spans = history.spans(node, key)
     const findSpanAt = (at: number) => spans.find((span) => isOpenAt(span, at))

@@ -17,6 +17,7 @@ import {
   randomDistinctValues,
   replicaFaultModel,
   type Scenario,
+  sameValueScenario,
   sampleKeys,
   sendToAll,
   toShuffled,
@@ -261,6 +262,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  sameValueScenario(({ nodes, writes }) => planCluster(writes, { nodes }), convergeWithinMs),
   lateAckScenario(({ nodes, writes, faults }) => planCluster(writes, { nodes, faults })),
   generatedScenario({
     runs: [

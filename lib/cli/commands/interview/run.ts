@@ -25,6 +25,7 @@ import {
   type StudyScope,
   taskNumberPattern,
 } from '../../printing/study.ts'
+import type { CliContext } from '../../process/context.ts'
 import type { InterviewInvocation } from './command.ts'
 
 export async function run(invocation: InterviewInvocation): Promise<number> {
@@ -83,12 +84,27 @@ function selectQuestions(
     return [requireQuestion(all, number)]
   }
   const questions = filterByTask(all, scope)
-  const shuffled = toShuffled(createRng(Date.parse(context.date()), 'interview'), questions)
   const isListing = !context.interactive && !options.json && !options.answer
-  if (!task) return isListing || options.all || options.practice ? questions : shuffled.slice(0, 1)
+  if (!task)
+    return isListing || options.all || options.practice ? questions : drawQuestion(questions, scope, context)
   // A debrief quotes the featured question and links here, so that question comes first.
   const featured = findFeaturedQuestion(questions, task)
   return featured ? [featured, ...questions.filter((other) => other !== featured)] : questions
+}
+
+/** One random question. Those about an optional task wait until the learner has passed it. */
+function drawQuestion(
+  questions: InterviewQuestion[],
+  { track }: StudyScope,
+  context: CliContext,
+): InterviewQuestion[] {
+  const workspace = locateWorkspace(context.cwd)
+  const { passedTasks } = workspace ? readPracticeHistory(workspace) : emptyHistory
+  const eligible = questions.filter(
+    ({ tasks: [closest = ''] }) =>
+      passedTasks.has(closest) || !track.optional.some(({ number }) => number === closest),
+  )
+  return toShuffled(createRng(Date.parse(context.date()), 'interview'), eligible).slice(0, 1)
 }
 
 function requireQuestion(all: InterviewQuestion[], number: string): InterviewQuestion {

@@ -6,6 +6,7 @@ import { findAnswer } from '../../../course/track/find-answer.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
+import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import { isPlanFilePath } from '../../../playground/play/plan-file.ts'
 import { isFailedOutcome } from '../../../playground/play/replay-plan.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
@@ -69,24 +70,25 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
 }
 
 /** Returns the argument or, if that names a task, the ID of the run in which its last grading failed or missed the star. */
-function findRunId({ args: [name = ''], options: { star }, context }: ReplayInvocation): string {
+function findRunId({ args: [name = ''], options: { star, file }, context }: ReplayInvocation): string {
   const lookup = findTask(loadTrack(), name, context)
   if (lookup.kind === 'unknown') return name
   const { task } = lookup
   const workspace = locateWorkspace(context.cwd)
+  const other = file === undefined ? undefined : resolveSubmission(task, file, context)
   if (star !== undefined) {
-    const missed = workspace && findLastStarMiss(task, workspace, star)
+    const missed = workspace && findLastStarMiss(task, workspace, star, other)
     if (missed !== undefined) return missed
     throw new UserError(
       'no-failure',
       `Task ${task.number} has no saved run that missed the star "${star}". A passing grading prints the command for each missed star.`,
     )
   }
-  const id = workspace && findLastFailure(task, workspace)
+  const id = workspace && findLastFailure(task, workspace, other)
   if (id !== undefined) return id
   throw new UserError(
     'no-failure',
-    `Task ${task.number} has no failed run to replay. A grading saves one when a run fails.`,
+    `Task ${task.number} has no failed run to replay for ${file ?? 'its workspace file'}. Grade it in a workspace first, or name another program with --file.`,
   )
 }
 

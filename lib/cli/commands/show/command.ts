@@ -3,6 +3,7 @@ import { all } from '../../options/shared-options.ts'
 
 export const showCommand = {
   name: 'show',
+  aliases: ['next'],
   arguments: '[task]',
   defaultTask: 'unfinished',
   summary: 'print a task',
