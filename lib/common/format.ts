@@ -29,12 +29,12 @@ export function formatTimeClause(ms: number, clause: string): string {
   return isStartup(ms) ? `during ${startupTime}` : clause
 }
 
-/** A time with enough precision to compare it with a limit: "318.4 ms", "10.25 s". */
+/** A time with enough precision to compare it with a limit, or find it in a diagram: "318.4 ms", "1.124 s", "10.25 s". */
 export function formatTime(ms: number): string {
   if (isStartup(ms)) return startupTime
   if (spansDays(ms)) return formatExactTime(ms)
   const rounded = round(ms, 1)
-  return rounded < 1000 ? `${rounded} ms` : `${round(ms / 1000, 2)} s`
+  return rounded < 1000 ? `${rounded} ms` : `${round(ms / 1000, ms < 10_000 ? 3 : 2)} s`
 }
 
 /** A node's clock, given in whole ms, with the digits that its program sees: "1015.643 s". */

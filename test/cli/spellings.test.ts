@@ -120,7 +120,7 @@ it("replays another file's last failure by its task", async () => {
     join(cwd, 'mine.js'),
     "export default (node) => node.on('echo', () => ({ type: 'echo_ok', echo: 1 }))",
   )
-  const codes: number[] = []
+  const codes: (number | null)[] = []
   for (const command of ['grade 0.1 mine.js', 'replay 0.1 --file mine.js', 'replay 0.1'])
     codes.push((await runWorkbench(command, { cwd })).code)
   expect(codes).toEqual([1, 1, 2])

@@ -104,6 +104,13 @@ describe.concurrent('interview', () => {
     expect((await listEntries(question, 'interview --all')).length).toBeGreaterThan(1)
   })
 
+  it('asks a newcomer nothing about an optional task', async () => {
+    for (let draw = 0; draw < 20; draw++) {
+      const [drawn] = await listEntries(question, 'interview')
+      expect(drawn?.tasks[0]).toMatch(/^[1-4]\./)
+    }
+  })
+
   it('filters by task slug', async () => {
     const questions = await listEntries(question, 'interview --task anti-entropy')
     expect(questions.length).toBeGreaterThan(1)

@@ -37,7 +37,7 @@ const slips: [code: string, expected: object][] = [
 ]
 const working = [
   "class Bus extends require('events') { send() { this.emit('x') } }",
-  "new Set().union(new Set()).values().toArray(); new Map().getOrInsert(1, 2); Iterator.concat(); JSON.rawJSON('1')",
+  "(new Set().union(new Set()).values() as IterableIterator<1>).toArray(); new Map().getOrInsert(1, 2); Iterator.concat(); JSON.rawJSON('1')",
   'type Message = { type: string }; const f = (message: Message) => message.topology',
   'const f = (a) => a.x; const b = {}; b.x = b.y; const c: object = b; c.z',
   'try {} catch (error) { error.code; (error as Error).code }',

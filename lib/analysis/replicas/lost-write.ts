@@ -5,7 +5,7 @@ import { formatKey } from '../../common/format.ts'
 import { dominatesOrEquals, isVersionVector } from '../../simulator/protocol/version-vector.ts'
 import { formatClockSkew } from '../propagation/active-faults.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
-import { formatStored, type PropagatedValue } from '../propagation/propagation.ts'
+import { findRemoval, formatStored, type PropagatedValue } from '../propagation/propagation.ts'
 import type { RegisterWrite } from './register-writes.ts'
 
 /** A loss is old news after this many writes to its key. */
@@ -18,10 +18,13 @@ const maxRecentWrites = 5
 export function findLostWrite(
   writes: RegisterWrite[],
   current: PropagatedValue[],
-  at: number,
+  { at, isOverdue }: { at: number; isOverdue: boolean },
 ): RegisterWrite | undefined {
   const isGone = ({ acknowledged, entry }: RegisterWrite) =>
-    acknowledged !== undefined && acknowledged.at <= at && !current.includes(entry)
+    acknowledged !== undefined &&
+    acknowledged.at <= at &&
+    !current.includes(entry) &&
+    (isOverdue || !mayBeInFlight(entry, at))
   const newest = writes.at(-1)
   if (newest && isGone(newest)) {
     // A tie has no newer write, so either may rightly lose.
@@ -33,6 +36,12 @@ export function findLostWrite(
   return writes
     .slice(-maxRecentWrites)
     .findLast((write) => isGone(write) && writes.every((other) => other === write || isUnaware(other, write)))
+}
+
+/** A node may have sent the entry before it crashed. A node that replaced it shows that it has lost anyway. */
+function mayBeInFlight(entry: PropagatedValue, at: number): boolean {
+  const removals = [...entry.presence.keys()].map((node) => findRemoval(entry, node, at)?.kind)
+  return removals.includes('crash') && !removals.includes('forget')
 }
 
 /** Whether the context of `write` leaves out `other`. A client knows of its own earlier writes. */

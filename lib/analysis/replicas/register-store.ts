@@ -175,7 +175,9 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
   const status = assessKey(register, keepsSiblings, moment)
   const { writes, current, expected } = status
   // A graded run has a check to say which write was lost.
-  const discarded = network.isLive ? findLostWrite(writes, current, at) : undefined
+  const discarded = network.isLive
+    ? findLostWrite(writes, current, { at, isOverdue: status.isOverdue })
+    : undefined
 
   function read(node: string): Replica {
     const held = listHeld(node, current, at)

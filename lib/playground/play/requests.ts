@@ -64,6 +64,13 @@ export function replaceSetup(plan: Plan, body: Body): Plan {
   return { ...plan, operations }
 }
 
+/** A restarted node has forgotten which of the task's setups the run has, so it gets that request again. */
+export function repeatSetup(grader: Grader, plan: Plan, node: string): Plan {
+  const type = grader.playground?.setups?.[0]?.type
+  const setup = plan.operations.find(({ isSetup, body }) => isSetup && body.type === type)
+  return setup ? sendRequest(grader, plan, node, setup.body) : plan
+}
+
 /** How the request can get one of its fields from a read, if the task allows that. */
 export function findReadBeforeWrite(grader: Grader, { type }: Body) {
   return type === getMainRequestType(grader) ? grader.playground?.readBeforeWrite : undefined

@@ -117,6 +117,8 @@ function renderNextStep(
       `npx workbench solution ${task}`,
       style,
     )
+  // Hints are about checks, and an error can end a grading before any fails.
+  if (verdict === 'threw' && checks.every(({ status }) => status !== 'failed')) return []
   const hint = renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}${topic}`, style)
   if (!needsTuning({ task, checks })) return hint
   const label = 'To predict the latency, put your own fanout and interval in this command:'

@@ -81,7 +81,7 @@ function createConfig(files: string[]) {
   return { compilerOptions, files: [...files.map((file) => realpathSync(file)), getDeclarationsPath()] }
 }
 
-/** TypeScript 7 has no stable API, so its output is all that we have. */
+/** Reads the errors that `tsc --pretty false` prints. */
 function parseErrors(output: string, folder: string): CompilerError[] {
   return [...output.matchAll(/^(\S.*?)\((\d+),(\d+)\): error TS(\d+): (.*(?:\r?\n .*)*)/gm)].map(
     ([, file = '', line, column, code, message = '']) => ({

@@ -83,6 +83,7 @@ describe('file system errors become UserErrors', () => {
     ['EDQUOT', 'disk-full', 3],
     ['EACCES', 'no-permission', 3],
     ['EPERM', 'no-permission', 3],
+    ['EFBIG', 'file-too-large', 3],
     ['EROFS', 'read-only', 3],
     ['ENOTDIR', 'not-a-folder', 2],
     ['EISDIR', 'not-a-file', 2],

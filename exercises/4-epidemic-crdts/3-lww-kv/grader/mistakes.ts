@@ -28,9 +28,9 @@ export const mistakes: Mistake[] = [
     title: 'A write reuses the stored timestamp',
     cause:
       'The node gives a new write the same timestamp as the entry that it should replace. ' +
-      'Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, ' +
-      'so adding 1e-9 or Number.EPSILON has no effect.',
-    fix: 'To beat a stored timestamp, add at least a microsecond (1e-6) to it. A smaller increment can be lost to rounding.',
+      'The increment may be missing, or lost to rounding. ' +
+      'For example, adding 1e-9 or Number.EPSILON to the current Unix time has no effect.',
+    fix: 'Check that the final ts is at least a microsecond (1e-6) above the stored one. An increment can be lost to rounding.',
     /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
     evidence: (run, finding) =>
       citeLosingWrite(

@@ -74,7 +74,7 @@ export const mistakes: Mistake[] = [
     slug: 'overwrites-siblings',
     title: 'Write overwrites concurrent siblings',
     cause:
-      'In vv mode, which is the default, a write replaces every stored version of the key, or reads return only the newest one.',
+      'A write may replace every stored version of the key, reads may return only the newest one, or the node may not start in vv mode.',
     fix: 'Check that a write removes only the versions that it dominates, and that a read returns all the others.',
     *evidence(run, finding) {
       const failing = findFailingTransition(run, finding)

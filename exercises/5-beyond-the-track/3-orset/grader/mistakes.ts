@@ -46,7 +46,7 @@ export const mistakes: Mistake[] = [
       const label = format.value(drop.element.value)
       const text =
         `${drop.node} dropped ${label} at ${format.time(drop.event.at)} after gossip from ${drop.sender}. ` +
-        'No node ever stored an element from gossip.'
+        'No element from gossip ever appeared in a read.'
       yield cite([drop.event], text)
     },
     isRefutedBy: (run) => run.events('learn').some((event) => run.triggerOf(event).kind === 'node'),

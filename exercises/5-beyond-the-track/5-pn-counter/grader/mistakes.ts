@@ -39,7 +39,7 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'merge-picks-one-total',
-    title: "A merge replaces one node's adds with another's",
+    title: "A node's value becomes its peer's",
     cause:
       "A node's value became the sender's, so the merge may keep only one count, or let an old count overwrite a newer one.",
     fix:

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
-import { formatBytes, formatNumber, formatObserved, formatTime } from '../../../common/format.ts'
+import { formatBytes, formatNumber, formatObserved } from '../../../common/format.ts'
+import { describeDeadline } from '../../../render/wording/deadline.ts'
 import type { Picture } from '../../../report/explanation.ts'
 
 type PictureOf<Kind> = Extract<Picture, { kind: Kind }>
@@ -35,7 +36,7 @@ function Spread({ value, record, from, to, limitAt, rows, partitions }: PictureO
   const span = (start: number, end: number) => ({ left: toX(start), right: `calc(100% - ${toX(end)})` })
   const caption = [
     `The spread of ${formatObserved({ value, record })}`,
-    limitAt !== undefined && `the dashed line is the deadline, ${formatTime(limitAt)}`,
+    limitAt !== undefined && `the dashed line is ${describeDeadline(limitAt, { from, partitions })}`,
     partitions.length > 0 && 'shading is a partition',
   ]
   return (

@@ -1,7 +1,8 @@
-import { formatBytes, formatNumber, formatObserved, formatTime } from '../../../common/format.ts'
+import { formatBytes, formatNumber, formatObserved } from '../../../common/format.ts'
 import type { Picture } from '../../../report/explanation.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, truncate } from '../../format/text.ts'
+import { describeDeadline } from '../../wording/deadline.ts'
 import { createRow, fitLine, toOneLine } from './row.ts'
 
 type PictureOf<Kind> = Extract<Picture, { kind: Kind }>
@@ -38,7 +39,7 @@ function renderSpread(
     : 0
   const toColumn = (at: number) => start + Math.round(((at - from) / (to - from || 1)) * (length - 1))
   const parts = [
-    limitAt !== undefined && `${symbols.axis.vertical} is the deadline, ${formatTime(limitAt)}`,
+    limitAt !== undefined && `${symbols.axis.vertical} is ${describeDeadline(limitAt, { from, partitions })}`,
     partitions.length > 0 && `${symbols.network.partition} is a partition`,
   ]
   // Without a timeline, there are no marks to explain.

@@ -1,6 +1,6 @@
 import { UserError } from '../../../common/user-error.ts'
 import { completeRequest, findBrokenRule } from '../../../playground/challenges/rules.ts'
-import { listRequests, replaceSetup, sendRequest } from '../../../playground/play/requests.ts'
+import { listRequests, repeatSetup, replaceSetup, sendRequest } from '../../../playground/play/requests.ts'
 import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../../render/viewer/live-viewer.ts'
 import type { PlaybackAction } from '../../../render/viewer/playback.ts'
 import { cycle, reduceViewer } from '../../../render/viewer/viewer-actions.ts'
@@ -91,7 +91,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
         picker: undefined,
       }
     case 'play-act': {
-      const next = act(play, (plan) => applyAction(plan, action.action))
+      const next = act(play, (plan) => applyUserAction(play, plan, action.action))
       const showsActions = play.tab === 'Cluster' || play.tab === 'Actions'
       return next.feedback || showsActions
         ? next
@@ -160,6 +160,11 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     default:
       return { ...play, picker: picker?.kind === 'editor' ? reduceEditor(picker, action) : picker }
   }
+}
+
+function applyUserAction({ grader, challenge }: PlayState, plan: Plan, action: LiveAction): Plan {
+  const next = applyAction(plan, action)
+  return action.kind === 'restart' && !challenge ? repeatSetup(grader, next, action.node) : next
 }
 
 export function listDefaultRequests(play: PlayState): Body[] {

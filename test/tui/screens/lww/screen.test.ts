@@ -23,7 +23,8 @@ describe('lost write screen', () => {
     await press('l')
     for (let step = 1; step < 13; step++)
       expect(await press('right')).not.toMatch(/…|\d events|network +[a-z]*tion/)
-    expect(await press()).toContain('◆union')
+    expect(await press()).toMatch(/✗ eggs.*✗ milk.*◆jam.*◆bread/s)
+    expect(await press('left')).toContain('◆union')
   })
 
   it('leads through every step with Enter, and then closes', async () => {

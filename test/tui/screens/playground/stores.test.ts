@@ -252,3 +252,20 @@ it('tells steady traffic from a partition in a store whose reads have no version
   await press('t', 'b', 'enter', 'enter', 'enter', ':advance', ':advance', ':advance')
   expect(getConvergence(getViewer().network, getViewer().at)).toBe('differ')
 })
+
+it.each([
+  ['before', ['x', 'x', 'enter', 'end', 'enter']],
+  ['after', ['enter', 'end', 'enter', 'x', 'x']],
+])('keeps a node in lww mode if it restarts %s that choice', async (_when, keys) => {
+  const { press, getCells } = await openStore('4.4', vectors)
+  await press(...keys, 'enter', 'enter', ':advance')
+  expect(getCells().map(({ entries }) => entries.map(({ value }) => value))).toEqual([[2], [2], [2]])
+})
+
+it("calls a crashed node's write lost only once no copy can be in flight", async () => {
+  const { press, getFirstItem, passDeadline } = await openStore('4.3', lww)
+  await press('enter', 'enter', 'x')
+  expect(getFirstItem()?.notice).toBeUndefined()
+  await passDeadline()
+  expect(getFirstItem()?.notice).toBe('Lost write: x = 2 (n1)')
+})
