@@ -20,6 +20,7 @@ import {
   summarizeElements,
 } from './elements.ts'
 import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
+import { withoutJudgment } from './undecided.ts'
 
 /** The 2P-Set and the OR-Set. `judgeElement` is their reference model, as it is for their checks. */
 export function createRemovableSetModel(spec: RemovableSetSpec): ReplicaModel {
@@ -103,7 +104,7 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
     )
   }
 
-  return {
+  const item: ReplicaItem = {
     ...describeElement(element, outcome, at),
     read(node) {
       const interval = presenceAt(value, node, at)
@@ -114,4 +115,7 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
       return { state, isExpected: isExpected(true), mark: markPresent(node, interval) }
     },
   }
+  // The timing of gossip decides the outcome, so no node is behind while they differ.
+  const isUndecided = network.isLive && outcome === 'either' && !isExpected(true) && !isExpected(false)
+  return isUndecided ? withoutJudgment(item, moment, at >= deadline) : item
 }

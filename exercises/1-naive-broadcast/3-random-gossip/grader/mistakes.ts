@@ -61,7 +61,7 @@ export const mistakes: Mistake[] = [
         if (!payloads.every((values) => values.has(newest) && !values.has(value))) continue
         const howOften = format.times(tail.length)
         const text =
-          `In the last ${format.time(tailMs)}, ${node} sent its newest value, ${format.value(newest)}, ${howOften}. ` +
+          `In the last ${format.time(tailMs)} of the run, ${node} sent its newest value, ${format.value(newest)}, ${howOften}. ` +
           `It always left out ${format.value(value)}, even when it sent to ${last.dest}, which lacked it.`
         yield cite([learned, last], text)
       }

@@ -10,7 +10,7 @@ export const mistakes: Mistake[] = [
     slug: 'drains-buffer-in-loop',
     title: 'Only the first neighbor gets the batch',
     cause:
-      'The loop over the neighbors empties the buffer or marks its values as sent, so only the first neighbor gets them.',
+      'The loop over the neighbors may use up the batch or mark its values as sent, so only the first neighbor gets them.',
     fix: 'Check that the buffer is drained once, before the loop over the neighbors, and not inside it.',
     /**
      * No node sent a value to more than one neighbor. That can be correct in a tree, so this also requires an empty

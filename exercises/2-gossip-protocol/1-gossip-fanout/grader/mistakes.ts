@@ -55,10 +55,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'excludes-sender-after-sampling',
-    title: 'Sender excluded after sampling',
+    title: 'Relayed values sometimes go to one peer too few',
     cause:
-      'The node samples from all its peers and only then skips the sender, so the value goes to fewer peers than the fanout requires.',
-    fix: "Exclude the sender (src in the handler's second parameter) before sampling.",
+      'The node may sample from all its peers and only then skip the sender, or pick an index past the end of its list.',
+    fix: 'Check that you exclude the sender (src) before sampling, and pick only from the peers that remain.',
     reasons: ['too-few-targets'],
     /** Relayed waves are one peer short about as often as the source would be sampled. All other waves are valid. */
     *evidence(run) {

@@ -78,9 +78,8 @@ export const mistakes: Mistake[] = [
     slug: 'counts-replicated-writes',
     title: 'Replicated writes counted as client writes',
     cause:
-      'The node wrongly increments its write counter when a write arrives by gossip. ' +
-      'The cluster then counts each write at least once per replica, which understates the cost per write.',
-    fix: 'Increment total_writes only when a client sends bench_write, and not when a write arrives from a peer.',
+      'total_writes includes writes that arrived from peers, so the cluster counts a write more than once.',
+    fix: 'Check that total_writes counts only the bench_write requests from clients.',
     reasons: ['wrong-total-writes'],
     evidence: (run) => citeMiscount(run, withReplicatedWrites),
     isRefutedBy: (run) => !findMatch(run, withReplicatedWrites),

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { formatValue } from '../../../common/format.ts'
 import { type Body, isClient, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
@@ -50,9 +51,11 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
     (other) => first.visibleValues.includes(other) !== second.visibleValues.includes(other),
   )
   const blamedAck = value === undefined ? undefined : findWrongState(run, violation, value).steps.at(-1)?.ack
+  // Something else, such as a timer, changed the state if even the order was the same.
+  const isSameSequence = isDeepStrictEqual(listUpdates(first), listUpdates(second))
   return fail({
     reason: `not-${law}`,
-    message: `${detail} Merging must be ${law}: ${lawDescriptions[law]}.`,
+    message: isSameSequence ? detail : `${detail} Merging must be ${law}: ${lawDescriptions[law]}.`,
     value,
     expected: first.visibleValues,
     actual: second.visibleValues,
@@ -110,9 +113,11 @@ function countUpdates({ first, second }: MergeViolation): number {
   return first.steps.length + second.steps.length
 }
 
+const listUpdates = ({ steps }: MergeState) => steps.map(({ description }) => description)
+
 function findViolatedLaw({ first, second }: MergeViolation): keyof typeof lawDescriptions {
-  const a = first.steps.map(({ description }) => description)
-  const b = second.steps.map(({ description }) => description)
+  const a = listUpdates(first)
+  const b = listUpdates(second)
   if (toSortedKey(a) === toSortedKey(b)) return 'commutative'
   return toSortedKey([...new Set(a)]) === toSortedKey([...new Set(b)]) ? 'idempotent' : 'associative'
 }
