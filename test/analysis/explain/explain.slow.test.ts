@@ -230,7 +230,11 @@ describe('the first screen at 80×24', () => {
     const { explanation } = await explain('3.2-acks-before-children')
     // In this tree of three nodes, n1 is the only relay.
     expect(draw(explanation)).toMatch(/▸[^\n]*broadcast_ack 1111.*n1 crashed.*got the ack.*lacks 1111/s)
-    expect(draw(explanation)).toMatch(/─ n1 handles broadcast.*▌ +return src.*Likely cause: Premature ack/s)
+    expect(draw(explanation)).toMatch(
+      /─ n1 handles broadcast[^\n]*\n +21 +node\.on.*Likely cause: Premature ack/s,
+    )
+    const zoomed = renderExplanation(explanation, plainStyle(80), { height: 20, isZoomed: true })
+    expect(zoomed.join('\n')).toMatch(/▌ +return src/)
   })
 
   it('blames the node that dropped a value, rather than the last leaf to receive it', async () => {

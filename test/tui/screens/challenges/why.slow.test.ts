@@ -52,7 +52,7 @@ const causes: Record<string, { ours: RegExp; sloppy: RegExp; code: RegExp }> = {
   'skipped-entry': {
     ours: /n1 sent 1 of its later writes, but not "y"/,
     sloppy: /sent 1 of (its|n2's) later writes, but not "x"/,
-    code: /headerBytes\).*continue/s,
+    code: /handles pull.*function buildDelta/s,
   },
 }
 
@@ -64,6 +64,11 @@ describe.each(withBuggyProgram)('the first screen after a win of $slug', ({ slug
     for (const part of [kind, 'code'] as const)
       expect(screen).toMatch(causes[slug]?.[part] ?? 'an entry in `causes`')
   })
+})
+
+it('scrolls from the handler to the line that skips an entry', async () => {
+  const { press } = await openWin('skipped-entry')
+  expect((await press('z')) + (await press('page-down'))).toMatch(/headerBytes\).*continue/s)
 })
 
 it('shows the stale gossip that a restarted node gets', async () => {
