@@ -35,7 +35,7 @@ export const dataMistakes = {
     slug: 'similar-values-collide',
     title: 'Similar values are treated as one',
     cause:
-      'An ID, a hash or a comparison ignores part of a value, such as its case, its end or its fraction.',
+      'An ID, a hash or a comparison may ignore part of a value, such as its case, its end or its fraction.',
     fix: 'Compare and hash the whole value.',
     exampleTask: '4.1',
   },
@@ -63,7 +63,7 @@ export const dataMistakes = {
   },
   reserved: {
     slug: 'value-as-marker',
-    title: 'A value is taken for an ID or a marker',
+    title: 'A value that looks like an ID or a marker is mishandled',
     cause: 'Values may share a collection or a field with node IDs, or with markers such as "null".',
     fix: 'Keep keys and values apart from node IDs and markers, in their own collections and fields.',
     exampleTask: '4.1',

@@ -5,10 +5,10 @@ import type { Mistake } from './mistake.ts'
 export const neverForwards: Mistake = {
   slug: 'never-forwards',
   title: 'Values are never forwarded',
-  cause: 'The node stores and acknowledges a value but never sends it to another node.',
+  cause: 'The node stores a value but never sends it to another node.',
   fix: "Check that each new value is sent to peers, at once or from a timer, and that the list of peers isn't empty.",
   exampleTask: '1.1',
-  /** Detects a cluster that acknowledges values but never sends a message between nodes. */
+  /** Detects a cluster that stores values but never sends a message between nodes. */
   *evidence(run) {
     const { topology, nodes, until } = run.trace.plan
     const linkCount = nodes.length * (nodes.length - 1)

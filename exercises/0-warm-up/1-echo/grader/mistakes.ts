@@ -4,7 +4,7 @@ import { missingReply } from '#mistakes'
 export const mistakes: Mistake[] = [
   {
     slug: 'missing-in-reply-to',
-    title: "The reply doesn't name its request",
+    title: "A message to the client doesn't name its request",
     cause:
       "The message's in_reply_to is missing or wrong. If you use node.send, it doesn't set that field. " +
       'A client can have several requests pending, so it ignores messages without the right in_reply_to.',
@@ -23,7 +23,7 @@ export const mistakes: Mistake[] = [
         const requestedAt = format.time(invokedAt)
         const text =
           `${node} sent ${client} ${messageType} ${detail} "in_reply_to" at ${sentAt}, ` +
-          `so request ${request.msg_id}, sent at ${requestedAt}, got no reply.`
+          `and request ${request.msg_id}, sent at ${requestedAt}, got no reply.`
         yield cite([operation, sent], text)
       }
     },

@@ -5,11 +5,11 @@ import type { Value } from '#trace'
 export const mistakes: Mistake[] = [
   {
     slug: 'ack-loop',
-    title: 'Acks are acknowledged',
-    cause: 'The node answers each ack or reply with another one, so two nodes keep answering each other.',
+    title: 'Two nodes keep answering each other',
+    cause: 'Each node answers a message with another of the same type. It may be acknowledging acks.',
     fix:
-      'Never send a message in response to an ack. ' +
-      'Send each ack as a reply to the request, and ignore any "broadcast_ok" that you receive.',
+      'Check that the exchange ends. ' +
+      'If the message is an ack, send it as a reply to the request, and never answer an ack that you receive.',
     /** Looks for a ping-pong of same-type messages, while other types spread the values. */
     *evidence(run) {
       const triggers = run.events('learn').map((event) => run.triggerOf(event))
@@ -26,8 +26,8 @@ export const mistakes: Mistake[] = [
         if (third === undefined) continue
         const time = format.time(third.at)
         const text =
-          `By ${time}, ${third.src} and ${third.dest} had exchanged "${third.body.type}" 3 times, ` +
-          'each in response to the previous one.'
+          `By ${time}, ${third.src} and ${third.dest} had answered "${third.body.type}" ` +
+          'with a message of the same type at least 3 times.'
         yield cite([third], text)
       }
     },

@@ -34,9 +34,9 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'inconsistent-trees',
-    title: 'Nodes disagree about the tree',
+    title: 'A link carries values in only one direction',
     cause:
-      'Only one endpoint of a link treats it as part of the tree, so values miss nodes or arrive twice. ' +
+      'The nodes may disagree about the tree. If only one endpoint uses a link, values miss nodes or arrive twice. ' +
       'Check whether each node uses itself as the root, or chooses links randomly.',
     fix: 'Check that every node uses the same root (not node.id), makes no random choices, and sends to both its parent and its children.',
     /**

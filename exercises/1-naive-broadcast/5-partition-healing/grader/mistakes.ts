@@ -15,7 +15,7 @@ const maxRetryDelayMs = 2500
 export const mistakes: Mistake[] = [
   {
     slug: 'blocks-until-acked',
-    title: 'The reply waits for unreachable neighbors',
+    title: 'No prompt reply during a partition',
     cause:
       'The "broadcast" handler probably waits for its neighbors to ack the value, but acks can\'t cross a partition.',
     fix: 'Reply as soon as the value is stored locally. Replicate in the background, without blocking the handler.',

@@ -51,10 +51,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'simulates-forward-once',
-    title: 'Simulated nodes forward only once',
+    title: 'The results match nodes that forward only once',
     cause:
-      'In your simulation, an informed node picks peers once instead of in every round. ' +
-      'It then either reuses those peers or stops sending, so the gossip can die out as it does in task 2.1.',
+      'In your simulation, an informed node may pick peers once instead of in every round. ' +
+      'If it then reuses those peers or stops sending, the gossip can die out as it does in task 2.1.',
     fix: 'At the start of each round, list the informed nodes. Have each of them pick new random peers.',
     reasons: ['unlikely-rate', 'impossible-rate'],
     /** The delivery rates match the infect-and-die model instead of infect-forever. */

@@ -16,10 +16,10 @@ export const mistakes: Mistake[] = [
   { ...sequentialRpcs, reasons: ['triggered-by-peer', 'wrong-round-size'] },
   {
     slug: 'stale-interval',
-    title: 'The running timer keeps its old interval',
+    title: 'Rounds continue at the old interval',
     cause:
-      'The "configure" handler doesn\'t replace the running timer, or replaces it with one that has the old interval.',
-    fix: 'Check that "configure" cancels the timer, and starts another with the new gossip_interval_ms.',
+      'The "configure" handler may not replace the running timer, or a later timer may use the old interval.',
+    fix: 'Check that "configure" cancels the timer, and that every later timer uses the new gossip_interval_ms.',
     reasons: ['early-round', 'late-round', 'missing-round'],
     /**
      * After every change, rounds continued at an earlier interval. At least one ignored change must be an increase, to
@@ -51,10 +51,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'leaked-timers',
-    title: 'Leaked timers',
+    title: 'Rounds run on both the old and the new schedule',
     cause:
-      'On "configure", the node starts a new timer without canceling the old one. ' +
-      'All the timers keep firing, so rounds become more and more frequent.',
+      'On "configure", the node may start a new timer without canceling the old one. ' +
+      'Both timers then keep firing.',
     fix: 'Check that "configure" cancels the running timer before it starts another, and that no round starts a timer.',
     reasons: ['early-round'],
     /** After `configure`, the old series of rounds kept its schedule, and all other rounds formed a new series. */

@@ -80,7 +80,7 @@ export const mistakes: Mistake[] = [
     slug: 'one-way-forwarding',
     title: 'Values cross each link in only one direction',
     cause:
-      'Nodes forward values only to their children, or only to their parent. ' +
+      'Nodes may forward values only to their children, or only to their parent. ' +
       'A value can start at any node, so it must travel both up and down the tree.',
     fix: 'Check that a value goes to the parent as well as the children, and that only its sender is skipped.',
     reasons: ['missing-copy'],

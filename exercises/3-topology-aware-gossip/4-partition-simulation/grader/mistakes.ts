@@ -9,9 +9,8 @@ const freshMs = 1000
 export const mistakes: Mistake[] = [
   {
     slug: 'blocklist-not-replaced',
-    title: "A new blocklist doesn't replace the old one",
-    cause:
-      'A peer stays blocked although the new list omits it. The node may extend its blocklist, or ignore an empty list.',
+    title: 'A peer stays blocked although the new list omits it',
+    cause: 'The node may extend its blocklist instead of replacing it, or ignore an empty list.',
     fix: 'Check that every "partition" request replaces the whole blocklist, even if the new list is empty.',
     reasons: ['cluster-not-converged', 'group-not-converged'],
     /** After a `partition` request unblocked a peer, the node still blocked it in both directions. */

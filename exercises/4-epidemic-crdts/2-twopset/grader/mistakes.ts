@@ -33,7 +33,7 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'tombstones-absent-element',
-    title: 'Removing an absent element leaves a tombstone',
+    title: 'Removing an absent element blocks a later add',
     cause:
       'The "remove" handler probably writes the tombstone even if the element is absent, so a later add has no effect.',
     fix: 'Check that "remove" changes nothing if the element is absent, and throws node.error(20, …).',

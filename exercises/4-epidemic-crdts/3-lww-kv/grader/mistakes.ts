@@ -46,9 +46,9 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'wall-clock-only',
-    title: 'Timestamps use only the wall clock',
+    title: 'A later write gets a lower timestamp',
     cause:
-      'If the clock jumps back, or two writes arrive in the same millisecond, a later write loses to an earlier one on the same node.',
+      'The node may use only the wall clock. If that clock jumps back, a later write loses to an earlier one on the same node.',
     fix: "Check that a write gets the stored ts plus a small increment whenever the clock isn't later than that ts.",
     /** An equal timestamp proves nothing, because it could also come from a lost increment. */
     evidence: (run, finding) =>
@@ -61,7 +61,7 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'ignores-remote-timestamps',
-    title: 'Timestamps ignore remote entries',
+    title: 'A write gets a lower timestamp than a remote entry',
     cause:
       'The node may track the last timestamp it assigned, but not the ones it received. ' +
       'An entry from a node with a fast clock then beats later local writes.',

@@ -72,7 +72,7 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'overwrites-siblings',
-    title: 'Write overwrites concurrent siblings',
+    title: 'A concurrent write leaves no siblings',
     cause:
       'A write may replace every stored version of the key, reads may return only the newest one, or the node may not start in vv mode.',
     fix: 'Check that a write removes only the versions that it dominates, and that a read returns all the others.',

@@ -20,7 +20,7 @@ export const mistakes: Mistake[] = [
   missingReply,
   {
     slug: 'double-counting',
-    title: 'Adds are counted more than once',
+    title: 'The value is outside the range that the adds allow',
     cause: "The program may add a peer's total or delta to its own, even if it has already counted it.",
     fix:
       "Check that receiving the same message twice doesn't change the value, " +
