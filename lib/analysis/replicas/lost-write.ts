@@ -4,8 +4,8 @@ import { abbreviateValue } from '../../common/abbreviate.ts'
 import { formatKey } from '../../common/format.ts'
 import { dominatesOrEquals, isVersionVector } from '../../simulator/protocol/version-vector.ts'
 import { formatClockSkew } from '../propagation/active-faults.ts'
-import type { NetworkView } from '../propagation/network-view.ts'
 import { findRemoval, formatStored, type PropagatedValue } from '../propagation/propagation.ts'
+import type { Moment } from './model.ts'
 import type { RegisterWrite } from './register-writes.ts'
 
 /** A loss is old news after this many writes to its key. */
@@ -24,7 +24,8 @@ export function findLostWrite(
     acknowledged !== undefined &&
     acknowledged.at <= at &&
     !current.includes(entry) &&
-    (isOverdue || !mayBeInFlight(entry, at))
+    // A node may have sent the entry before it crashed, so a copy may still be in flight.
+    (isOverdue || !isLostToCrashes(entry, at))
   const newest = writes.at(-1)
   if (newest && isGone(newest)) {
     // A tie has no newer write, so either may rightly lose.
@@ -38,8 +39,8 @@ export function findLostWrite(
     .findLast((write) => isGone(write) && writes.every((other) => other === write || isUnaware(other, write)))
 }
 
-/** A node may have sent the entry before it crashed. A node that replaced it shows that it has lost anyway. */
-function mayBeInFlight(entry: PropagatedValue, at: number): boolean {
+/** Whether nodes lost the entry only by crashing, and none replaced it. */
+function isLostToCrashes(entry: PropagatedValue, at: number): boolean {
   const removals = [...entry.presence.keys()].map((node) => findRemoval(entry, node, at)?.kind)
   return removals.includes('crash') && !removals.includes('forget')
 }
@@ -59,7 +60,7 @@ export function describeLostWrite(
   lost: RegisterWrite,
   writes: RegisterWrite[],
   current: PropagatedValue[],
-  network: NetworkView,
+  { network, at }: Moment,
 ): string {
   const describe = ({ entry, node, received }: RegisterWrite) => {
     const skew = formatClockSkew(network, node, received.at)
@@ -67,7 +68,7 @@ export function describeLostWrite(
   }
   const loss = `Lost write: ${formatKey(lost.key)} = ${describe(lost)}`
   const winner = writes.findLast((write) => write !== lost && hasBeaten(write, lost, current))
-  if (winner === undefined) return loss
+  if (winner === undefined || isLostToCrashes(lost.entry, at)) return loss
   return `${loss} lost to the ${winner.received.id < lost.received.id ? 'older' : 'concurrent'} write ${describe(winner)}`
 }
 

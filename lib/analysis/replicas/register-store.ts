@@ -210,7 +210,7 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
     exists: entries.some((entry) => getOriginTime(entry) <= at),
     expected: formatExpected(expected),
     isUndecided: expected.isUndecided,
-    notice: discarded && describeLostWrite(discarded, writes, current, network),
+    notice: discarded && describeLostWrite(discarded, writes, current, moment),
     width,
     read,
     describeMark(mark, where, nodes) {

@@ -269,3 +269,11 @@ it("calls a crashed node's write lost only once no copy can be in flight", async
   await passDeadline()
   expect(getFirstItem()?.notice).toBe('Lost write: x = 2 (n1)')
 })
+
+it('names no winner if a crash destroyed the only copy of a write', async () => {
+  const { press, getFirstItem, passDeadline } = await openStore('4.3', lww)
+  await press(':skew', 'enter', 'down', 'b', 'enter', 'up', 'enter', 'enter')
+  await press('down', 'enter', 'enter', 'x', ':advance', 'b')
+  await passDeadline()
+  expect(getFirstItem()?.notice).toBe('Lost write: x = 3 (n2)')
+})
