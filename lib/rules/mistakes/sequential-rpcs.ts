@@ -9,8 +9,8 @@ export const sequentialRpcs: Mistake = {
   slug: 'sequential-rpcs',
   title: 'Sequential RPCs',
   cause:
-    "The round waits for each peer's reply before it contacts the next. " +
-    'One lost message blocks the rest of the round until the request times out.',
+    "The round seems to wait for each peer's reply before it contacts the next. " +
+    'One lost message then blocks the rest of the round until the request times out.',
   fix:
     "Send to all of a round's peers without waiting for replies. " +
     "Handle each reply or timeout in the background, or send one-way messages if you don't need a reply.",

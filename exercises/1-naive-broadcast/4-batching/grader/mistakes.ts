@@ -108,7 +108,7 @@ export const mistakes: Mistake[] = [
     slug: 'size-only-flush',
     title: 'No timer flushes the buffer',
     cause:
-      'The buffer is flushed only when a new value fills it. The flush timer is missing, is far too slow, or sends nothing.',
+      'Nodes send full batches, but none from a timer. The flush timer may be missing, be far too slow, or send nothing.',
     fix: 'Check that a value that enters an empty buffer starts a timer, and that the timer flushes after max_delay_ms.',
     *evidence(run) {
       const flushesWhenFull = getBatches(run).some(
@@ -134,11 +134,11 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'timer-reset-starvation',
-    title: 'Every value resets the flush timer',
+    title: 'Every value postpones the flush',
     cause:
-      'Each new value cancels and restarts the timer. ' +
-      'Under steady traffic, the timer never fires, so the oldest value waits far longer than max_delay_ms.',
-    fix: "Start the timer only if it isn't already running. The delay applies to the oldest buffered value.",
+      'Each new value may restart the timer, or move its deadline. ' +
+      'Under steady traffic, the oldest value then waits far longer than max_delay_ms.',
+    fix: "Check that a new value doesn't restart a running timer or move its deadline. The delay applies to the oldest buffered value.",
     needsExactTiming: true,
     /**
      * Every late flush from a timer came exactly `max_delay_ms` after the latest arrival. One value must have waited

@@ -37,7 +37,7 @@ export const mistakes: Mistake[] = [
   { ...sendsToSelf, reasons: ['sent-to-self'] },
   {
     slug: 'samples-with-replacement',
-    title: 'The same peer is picked twice',
+    title: 'A value is sent to the same peer twice',
     cause:
       'Usually a picked peer stays in the candidate list, or is listed twice, so it can come up again. ' +
       'With fanout 2, the value is then sent to only one node.',

@@ -10,12 +10,12 @@ const binaryTreeAdvice =
 export const mistakes: Mistake[] = [
   {
     slug: 'tree-from-topology',
-    title: 'The tree uses only topology links',
+    title: 'tree_info lists only topology links',
     cause:
-      'The node builds its tree from the "topology" message, which is just a suggestion in this task. ' +
+      'The node may build its tree from the "topology" message, which is just a suggestion in this task. ' +
       'A line topology makes the tree too deep, a star makes it too wide, ' +
       'and a disconnected topology leaves nodes out.',
-    fix: 'Build the tree from node.nodeIds, which has the same order on every node. All nodes can reach each other directly.',
+    fix: 'Check that the tree comes from node.nodeIds, which has the same order on every node, and that tree_info reports that tree. Any two nodes can be linked.',
     reasons: ['cycle', 'disconnected', 'degree-too-high', 'diameter-too-large'],
     *evidence(run, finding) {
       const size = run.nodes.length
@@ -31,8 +31,8 @@ export const mistakes: Mistake[] = [
     slug: 'asymmetric-neighbors',
     title: 'Asymmetric neighbor lists',
     cause:
-      'The nodes disagree about the tree. ' +
-      'They may be building it from node.peers, which is different on every node. ' +
+      'The tree_info replies disagree about the tree. ' +
+      'The nodes may be building it from node.peers, which is different on every node. ' +
       'Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
     fix:
       'Check that the tree comes from node.nodeIds, ' +

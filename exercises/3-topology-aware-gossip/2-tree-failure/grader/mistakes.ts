@@ -63,9 +63,9 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'fallback-only-to-dead-node',
-    title: 'The fallback targets only the unresponsive node',
+    title: 'The fallback goes only to tree neighbors',
     cause:
-      'After the timeout, the node resends the value to the same neighbor. ' +
+      'The node resends the value to the unresponsive neighbor, but not past it. ' +
       'If that neighbor is dead, the live nodes behind it receive nothing.',
     fix: 'Check that the fallback also sends the value to the nodes behind that neighbor.',
     *evidence(run, finding) {
@@ -107,7 +107,7 @@ export const mistakes: Mistake[] = [
     title: 'Premature ack',
     cause:
       'A node acks a value before the nodes behind it have it, and then crashes. ' +
-      "The sender considers the value delivered, so the crashed node's subtree never receives it.",
+      "If the sender trusts that ack, the crashed node's subtree never receives it.",
     fix:
       "Have every node ack to the value's origin, so that an ack vouches only for its sender. " +
       'Alternatively, delay each ack until the downstream neighbors have acked or timed out.',

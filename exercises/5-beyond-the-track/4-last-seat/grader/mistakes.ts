@@ -14,15 +14,15 @@ import {
 export const mistakes: Mistake[] = [
   {
     slug: 'sells-full-inventory',
-    title: 'Every node sells from the full inventory',
+    title: 'Every node reports the full inventory',
     cause:
-      'Each node treats every seat as its own. Even if nodes report their sales, the cluster has oversold by the time the reports arrive.',
+      'Each node may treat every seat as its own. Even if nodes tell each other about their sales, the cluster oversells before those messages arrive.',
     fix: "Check that the seats are divided when the sale opens, so that the nodes' shares add up to the inventory.",
     reasons: ['oversold-from-start'],
     *evidence(run) {
       const seats = countSeats(run)
       const { length } = findInitialShares(run).filter(({ amount }) => amount === seats)
-      const text = `Each of the ${length} nodes started with all ${seats} seats, and together they sold more than that.`
+      const text = `Each of the ${length} nodes first reported all ${seats} seats as its own, and together they sold more than that.`
       // With one seat, rounding the shares up looks the same.
       if (seats > 1 && length === run.nodes.length) yield cite([findSales(run)[seats]], text)
     },
