@@ -5,7 +5,7 @@ import { rejectsEveryWrite } from '../propagation/rejected-writes.ts'
 import { hasFailedRead } from '../propagation/unreadable.ts'
 import { compareReplicas, hasWrongState, type ReplicaComparison } from './compare.ts'
 import { areEqual, type ComparedItem } from './model.ts'
-import { hasRepeatedValue } from './read-versions.ts'
+import { hasIncompleteRead } from './read-versions.ts'
 
 /**
  * Replicas agree if their reads are equal. `nodes` are those that are behind, or all of them if we can't tell. Replicas can
@@ -23,7 +23,7 @@ export function getAgreement(network: NetworkView, at: number): Agreement {
     return { kind: 'differ', nodes: comparison.running.filter((node) => lagging.has(node)) }
   if (rejectsEveryWrite(network, at)) return { kind: 'rejected' }
   if (hasWrongState(comparison)) return { kind: 'wrong' }
-  return { kind: hasUnreadKeys(network.trace.plan) || hasRepeatedValue(comparison) ? 'unobserved' : 'agree' }
+  return { kind: hasUnreadKeys(network.trace.plan) || hasIncompleteRead(comparison) ? 'unobserved' : 'agree' }
 }
 
 /** Whether a node has lagged on the same item for `durationMs`. In steady traffic, nodes always lag on some item. */

@@ -67,19 +67,32 @@ export function describeLostWrite(
     return `${formatShort(entry)} (${node}${skew && `, clock ${skew}`})`
   }
   const loss = `Lost write: ${formatKey(lost.key)} = ${describe(lost)}`
-  const winner = writes.findLast((write) => write !== lost && hasBeaten(write, lost, current))
+  const winner = writes.findLast((write) => write !== lost && hasBeaten(write, lost, writes, current))
   if (winner === undefined || isLostToCrashes(lost.entry, at)) return loss
-  return `${loss} lost to the ${winner.received.id < lost.received.id ? 'older' : 'concurrent'} write ${describe(winner)}`
+  // A request can wait at a paused node, so writes may be handled in another order than they were sent.
+  const isOlder =
+    winner.received.id < lost.received.id && winner.operation.invokedAt <= lost.operation.invokedAt
+  return `${loss} lost to the ${isOlder ? 'older' : 'concurrent'} write ${describe(winner)}`
 }
 
-/** Whether `write` remains, with the higher timestamp. If replies have none, whether a node replaced `lost` with it. */
-function hasBeaten(write: RegisterWrite, lost: RegisterWrite, current: PropagatedValue[]): boolean {
+/** Whether `write` remains, with the higher timestamp. If replies have none, whether a node replaced `lost` with it alone. */
+function hasBeaten(
+  write: RegisterWrite,
+  lost: RegisterWrite,
+  writes: RegisterWrite[],
+  current: PropagatedValue[],
+): boolean {
+  // Writes of one value share an entry, so we can't tell which node's write it is.
+  if (writes.some(({ entry, node }) => entry === write.entry && node !== write.node)) return false
   if (write.timestamp && lost.timestamp)
     return current.includes(write.entry) && write.timestamp.ts > lost.timestamp.ts
-  if (!write.isUnique || !lost.isUnique) return false
-  return [...lost.entry.presence].some(([node, [span]]) =>
-    write.entry.presence.get(node)?.some(({ from }) => from === span?.to),
-  )
+  if (!lost.isUnique) return false
+  return [...lost.entry.presence].some(([node, [span]]) => {
+    const arrivals = writes.filter(({ entry }) =>
+      entry.presence.get(node)?.some(({ from }) => from === span?.to),
+    )
+    return arrivals.length === 1 && arrivals[0] === write
+  })
 }
 
 const maxValueLength = 20

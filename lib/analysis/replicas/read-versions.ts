@@ -22,6 +22,7 @@ type Reading = { at: number; count: number; text: string }
 const indexVersions = memoizeFold(() => {
   const byKey = new Map<string, Map<string, SeenVersion>>()
   const readings = new Map<string, Reading[]>()
+  let firstUnversionedAt = Infinity
   function append(event: TraceEvent): void {
     if (event.kind !== 'learn' && event.kind !== 'restamp') return
     const { node, at, value: entry } = event
@@ -31,6 +32,7 @@ const indexVersions = memoizeFold(() => {
     const ids: string[] = []
     for (const version of event.siblingVersions ?? [event.version]) {
       const id = `${entry} ${typeof version === 'object' ? formatVector(version) : version}`
+      if (version === undefined) firstUnversionedAt = Math.min(firstUnversionedAt, at)
       if (!ofKey.has(id)) ofKey.set(id, { entry, version, reads: [] })
       ofKey.get(id)?.reads.push(event)
       ids.push(id)
@@ -39,7 +41,7 @@ const indexVersions = memoizeFold(() => {
     own.push({ at, count: ids.length, text: ids.sort().join() })
     readings.set(`${node} ${entry}`, own)
   }
-  return { append, read: () => ({ byKey, readings }) }
+  return { append, read: () => ({ byKey, readings, firstUnversionedAt }) }
 })
 
 /** The latest reading of each of these entries on the node. */
@@ -52,8 +54,14 @@ export function listReadings({ network, at }: Moment, node: string, entries: { v
 
 const listRepeats = memoizeFold(() => foldEventsOfKind('repeat'))
 
-/** Whether a read has listed the same version twice. A trace doesn't count the copies, so it can't tell if reads are equal. */
-export function hasRepeatedValue({ network, at }: Moment): boolean {
+/**
+ * Whether a read has listed the same version twice, or a sibling whose vector is too long for a trace. The trace then
+ * lacks part of that read, so it can't tell if reads are equal.
+ */
+export function hasIncompleteRead({ network, at }: Moment): boolean {
+  const { replicas } = network.trace.plan
+  const hasVectors = replicas?.kind === 'register-store' && replicas.conflicts === 'siblings'
+  if (hasVectors && indexVersions(network).firstUnversionedAt <= at) return true
   return listRepeats(network).some(
     (repeat) =>
       repeat.at <= at && listReadings({ network, at: repeat.at }, repeat.node, [repeat])[0]?.count === 1,

@@ -31,7 +31,7 @@ import {
 } from './model.ts'
 import { findNewestEntries, listReadings } from './read-versions.ts'
 import { findSurvivingWrites, getRegisterWrites, type RegisterWrite } from './register-writes.ts'
-import { withoutJudgment } from './undecided.ts'
+import { hasUnknownRequest, withoutJudgment } from './undecided.ts'
 
 /** A key-value store. A replica is correct if it has exactly the writes that must survive. */
 export function createRegisterStoreModel({ conflicts }: RegisterStoreSpec): ReplicaModel {
@@ -174,10 +174,11 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
   const { network, at } = moment
   const status = assessKey(register, keepsSiblings, moment)
   const { writes, current, expected } = status
-  // A graded run has a check to say which write was lost.
-  const discarded = network.isLive
-    ? findLostWrite(writes, current, { at, isOverdue: status.isOverdue })
-    : undefined
+  // A graded run has a check to say which write was lost. An unknown request may rightly have overwritten it.
+  const discarded =
+    network.isLive && !hasUnknownRequest(moment)
+      ? findLostWrite(writes, current, { at, isOverdue: status.isOverdue })
+      : undefined
 
   function read(node: string): Replica {
     const held = listHeld(node, current, at)

@@ -1,7 +1,7 @@
 import { buildLiveNetworkView } from '../../analysis/propagation/network-view.ts'
 import { rejectsEveryWrite } from '../../analysis/propagation/rejected-writes.ts'
 import { getAgreement } from '../../analysis/replicas/agreement.ts'
-import { hasRepeatedValue } from '../../analysis/replicas/read-versions.ts'
+import { hasIncompleteRead } from '../../analysis/replicas/read-versions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import { Run } from '../../rules/checks/run.ts'
@@ -86,7 +86,7 @@ function compareReplicas(trace: Trace): PlanOutcome {
     return { kind: plan.until - getLastDisturbance(plan) < settleMs ? 'unsettled' : 'diverged', nodes }
   if (rejectsEveryWrite(new Run(trace), Infinity)) return { kind: 'rejected' }
   return {
-    kind: hasUnreadKeys(plan) || hasRepeatedValue({ network, at: plan.until }) ? 'unobserved' : 'agree',
+    kind: hasUnreadKeys(plan) || hasIncompleteRead({ network, at: plan.until }) ? 'unobserved' : 'agree',
   }
 }
 

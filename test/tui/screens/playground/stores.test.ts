@@ -277,3 +277,53 @@ it('names no winner if a crash destroyed the only copy of a write', async () => 
   await passDeadline()
   expect(getFirstItem()?.notice).toBe('Lost write: x = 3 (n2)')
 })
+
+it('names no winner if two siblings arrived as the lost write disappeared', async () => {
+  const { press, send, getFirstItem } = await openStore('4.4', vectors)
+  await press('down', 'b', 'enter', 'up')
+  await send({ type: 'vv_write', key: 'x', value: 9, context: { c4: 1, c7: 5 } })
+  await press('down', 'down')
+  await send({ type: 'vv_write', key: 'x', value: 7, context: {} })
+  await press(':advance', 'up', 'enter', 'enter', 'b', ':advance', ':advance')
+  expect(getFirstItem()?.notice).toBe('Lost write: x = 2 (n2)')
+})
+
+it("names no winner if two nodes wrote the winner's value", async () => {
+  const { press, send, getFirstItem } = await openStore('4.3', lww)
+  await press('b', 'enter', 'down', 'down', ':skew', 'end', 'enter', 'up')
+  await send({ type: 'write', key: 'x', value: 8 })
+  await press('up')
+  await send({ type: 'write', key: 'x', value: 8 })
+  await press('x', 'down', 'down', 'enter', 'enter', ':advance')
+  expect(getFirstItem()?.notice).toBe('Lost write: x = 2 (n3, clock -60 s)')
+})
+
+it('still names a winner that one node wrote twice', async () => {
+  const { press, send, getFirstItem } = await openStore('4.3', lww)
+  await press('b', 'enter', ':skew', 'enter')
+  for (let count = 0; count < 2; count++) await send({ type: 'write', key: 'x', value: 8 })
+  await press('down', 'enter', 'enter', 'b', ':advance', ':advance')
+  expect(getFirstItem()?.notice).toContain('lost to the older write 8 (n1, clock +60 s)')
+})
+
+it("doesn't call a write older if it was sent while the lost one waited at a paused node", async () => {
+  const { press, getFirstItem } = await openStore('4.3', lww)
+  await press('down', ':skew', 'end', 'enter', ':pause n2', 'enter', 'enter', ':advance')
+  await press('up', 'enter', 'enter', 'down', ':resume', ':advance')
+  expect(getFirstItem()?.notice).toContain('lost to the concurrent write 3')
+})
+
+it('calls no write lost once hand-written gossip may have overwritten it', async () => {
+  const { press, send, getCells, getFirstItem } = await openStore('4.4', vectors)
+  await send({ type: 'gossip', entries: [['x', [{ value: 9, vc: { c4: 1, c9: 1 }, ts: 200, node: 'n2' }]]] })
+  await press(':advance')
+  expect([getCells()[0]?.entries.map(({ value }) => value), getFirstItem()?.notice]).toEqual([[9], undefined])
+})
+
+it('claims no agreement once a vector is too long for the trace', async () => {
+  const { press, send, agreement } = await openStore('4.4', vectors)
+  const context = Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`c${10 + index}`, 1]))
+  await send({ type: 'vv_write', key: 'x', value: 2, context })
+  await press(':advance')
+  expect(agreement().kind).toBe('unobserved')
+})
