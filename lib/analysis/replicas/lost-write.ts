@@ -67,7 +67,7 @@ export function describeLostWrite(
     return `${formatShort(entry)} (${node}${skew && `, clock ${skew}`})`
   }
   const loss = `Lost write: ${formatKey(lost.key)} = ${describe(lost)}`
-  const winner = writes.findLast((write) => write !== lost && hasBeaten(write, lost, writes, current))
+  const winner = findWinner(lost, writes, current)
   if (winner === undefined || isLostToCrashes(lost.entry, at)) return loss
   // A request can wait at a paused node, so writes may be handled in another order than they were sent.
   const isOlder =
@@ -75,24 +75,33 @@ export function describeLostWrite(
   return `${loss} lost to the ${isOlder ? 'older' : 'concurrent'} write ${describe(winner)}`
 }
 
-/** Whether `write` remains, with the higher timestamp. If replies have none, whether a node replaced `lost` with it alone. */
-function hasBeaten(
-  write: RegisterWrite,
+/** A write that remains, with a higher timestamp. If replies have none, the write that a node replaced `lost` with. */
+function findWinner(
   lost: RegisterWrite,
   writes: RegisterWrite[],
   current: PropagatedValue[],
-): boolean {
+): RegisterWrite | undefined {
+  const lostTs = lost.timestamp?.ts
+  const winner =
+    lostTs === undefined
+      ? findReplacement(lost, writes)
+      : writes.findLast(
+          ({ entry, timestamp }) => timestamp && timestamp.ts > lostTs && current.includes(entry),
+        )
   // Writes of one value share an entry, so we can't tell which node's write it is.
-  if (writes.some(({ entry, node }) => entry === write.entry && node !== write.node)) return false
-  if (write.timestamp && lost.timestamp)
-    return current.includes(write.entry) && write.timestamp.ts > lost.timestamp.ts
-  if (!lost.isUnique) return false
-  return [...lost.entry.presence].some(([node, [span]]) => {
-    const arrivals = writes.filter(({ entry }) =>
-      entry.presence.get(node)?.some(({ from }) => from === span?.to),
+  const isAmbiguous = writes.some(({ entry, node }) => entry === winner?.entry && node !== winner.node)
+  return isAmbiguous ? undefined : winner
+}
+
+/** The only write that appeared on a node as `lost` disappeared from it. */
+function findReplacement(lost: RegisterWrite, writes: RegisterWrite[]): RegisterWrite | undefined {
+  if (!lost.isUnique) return undefined
+  const others = writes.filter((write) => write !== lost)
+  return [...lost.entry.presence]
+    .map(([node, [span]]) =>
+      others.filter(({ entry }) => entry.presence.get(node)?.some(({ from }) => from === span?.to)),
     )
-    return arrivals.length === 1 && arrivals[0] === write
-  })
+    .find(({ length }) => length === 1)?.[0]
 }
 
 const maxValueLength = 20
