@@ -18,7 +18,7 @@ export const mistakes: Mistake[] = [
     slug: 'stale-interval',
     title: 'Rounds continue at the old interval',
     cause:
-      'The "configure" handler may not replace the running timer, or a later timer may use the old interval.',
+      'The "configure" handler may leave the old timer running, or a later timer may use the old interval.',
     fix: 'Check that "configure" cancels the timer, and that every later timer uses the new gossip_interval_ms.',
     reasons: ['early-round', 'late-round', 'missing-round'],
     /**

@@ -48,7 +48,7 @@ export const mistakes: Mistake[] = [
     slug: 'ambiguous-digest-encoding',
     title: 'Ambiguous digest encoding',
     cause:
-      'Values are hashed as plain strings, so 1 and "1" look the same, and two concatenated values can look like one.',
+      'Values may be hashed as plain strings. Then 1 and "1" look the same, and two concatenated values can look like one.',
     fix: 'Hash an unambiguous encoding. JSON.stringify each value to keep its quotes, then sort the strings and join them with commas.',
     reasons: ['digest-collision'],
     explainsUnusualData: true,

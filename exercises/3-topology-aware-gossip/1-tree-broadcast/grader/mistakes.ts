@@ -49,9 +49,9 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'star-overlay',
-    title: 'The tree is a star',
+    title: 'tree_info reports a star',
     cause:
-      'All nodes connect to a single hub. The tree is shallow, but the hub has to send every value to every node.',
+      'All nodes list a single hub. Such a tree is shallow, but the hub has to send every value to every node.',
     fix: `Give each node two to seven children. ${binaryTreeAdvice}`,
     reasons: ['degree-too-high'],
     *evidence(run, finding) {
@@ -66,8 +66,8 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'chain-overlay',
-    title: 'The tree is a chain',
-    cause: 'No node has more than two neighbors, so the nodes form a line, the deepest possible tree.',
+    title: 'tree_info reports a chain',
+    cause: 'No node lists more than two neighbors, so the nodes form a line, the deepest possible tree.',
     fix: `Give each node at least two children. ${binaryTreeAdvice}`,
     reasons: ['diameter-too-large'],
     *evidence(run, finding) {
