@@ -107,8 +107,7 @@ export const mistakes: Mistake[] = [
   {
     slug: 'size-only-flush',
     title: 'No timer flushes the buffer',
-    cause:
-      'Nodes send full batches, but none from a timer. The flush timer may be missing, be far too slow, or send nothing.',
+    cause: 'The flush timer may be missing, be far too slow, or send nothing.',
     fix: 'Check that a value that enters an empty buffer starts a timer, and that the timer flushes after max_delay_ms.',
     *evidence(run) {
       const flushesWhenFull = getBatches(run).some(

@@ -67,7 +67,7 @@ export const mistakes: Mistake[] = [
     cause:
       'The node resends the value to the unresponsive neighbor, but not past it. ' +
       'If that neighbor is dead, the live nodes behind it receive nothing.',
-    fix: 'Check that the fallback also sends the value to the nodes behind that neighbor.',
+    fix: 'Check that the fallback also sends the value to the nodes behind the unresponsive neighbor.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       const resend = gap?.direct.find(({ event }) => event.dest === gap.crashed)
