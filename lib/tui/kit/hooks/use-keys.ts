@@ -1,6 +1,7 @@
 import { type Key, useInput } from 'ink'
 import { useRef } from 'react'
 import type { KeyName } from '../keys/key-table.ts'
+import { useEscapeFilter } from './use-escape-filter.ts'
 
 // Ink passes on the bracketed paste markers without their leading Esc.
 const pasteStart = '[200~'
@@ -9,6 +10,7 @@ const pasteEnd = '[201~'
 /** Reports keys by name, and pasted text separately, so that a paste never triggers commands. */
 export function useKeys(onKey: (key: KeyName) => void, onPaste: (text: string) => void): void {
   const pasted = useRef<string>(undefined)
+  useEscapeFilter()
   useInput((input, key) => {
     if (input === pasteStart) pasted.current = ''
     else if (input === pasteEnd) {
