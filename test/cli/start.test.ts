@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { checkWorkspace } from '../../lib/cli/commands/doctor/health-checks.ts'
 import { allTasks } from '../../lib/course/track/load.ts'
+import { isWindows } from '../support/platform.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from './workbench.ts'
 
@@ -35,6 +36,31 @@ describe.concurrent('start without a terminal', () => {
     const { stderr } = await runWorkbench('start', { cwd: folder })
     expect(stderr).toMatch(/^.*tsconfig\.json.*\nThe interactive UI.*\n$/)
     expect(readFileSync(join(folder, learnerProgramPath), 'utf8')).toBe('// mine\n')
+  })
+
+  it.skipIf(isWindows).each([
+    ['1-naive-broadcast/1-basic-broadcast.ts', true],
+    ['1-naive-broadcast', true],
+    ['tsconfig.json', true],
+    ['package.json', true],
+    ['.workbench/link/package.json', true],
+    ['.workbench/.gitignore', false],
+    ['.workbench/types/node-api.md', false],
+  ])('keeps %s if it is a broken link, and restores the other tasks', async (name, isReported) => {
+    const folder = await createDirWithWorkspace()
+    const link = join(folder, 'gossip-workspace', name)
+    const otherTask = join(folder, 'gossip-workspace/4-epidemic-crdts/1-gset.ts')
+    const target = join(folder, 'unmounted')
+    await runWorkbench('start', { cwd: folder })
+    rmSync(otherTask)
+    rmSync(link, { recursive: true })
+    symlinkSync(target, link)
+    const { code, stderr } = await runWorkbench('start', { cwd: folder })
+    expect(code).toBe(0)
+    expect(readlinkSync(link)).toBe(target)
+    expect(existsSync(target)).toBe(false)
+    expect(existsSync(otherTask)).toBe(true)
+    expect(stderr.split('\n').filter((line) => line.includes(name))).toHaveLength(isReported ? 1 : 0)
   })
 
   it.each(['.', '1-naive-broadcast'])(

@@ -8,7 +8,7 @@ import { isOutdatedStub, readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { mayBeTracked } from './git.ts'
-import { ensureFolder } from './paths.ts'
+import { ensureFolder, findBrokenLink, isLink } from './paths.ts'
 import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
 import { markerPath, statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -31,7 +31,18 @@ export function createWorkspace(folder: string, track: Track, source: WorkspaceS
 export function ensureWorkspace(workspace: Workspace, track: Track, { types }: WorkspaceSource): string[] {
   if (!workspace.isShared) markWorkspace(workspace)
   refreshTypes(workspace, types)
-  const files = [
+  const missing = listFiles(workspace, track).filter(({ path }) => !existsSync(path) && !findBrokenLink(path))
+  for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
+  return missing.map(({ path }) => path)
+}
+
+/** The links that `ensureWorkspace` leaves alone. A missing target may only be on a drive that isn't mounted. */
+export function listBrokenLinks(workspace: Workspace, track: Track): string[] {
+  return [...new Set(listFiles(workspace, track).flatMap(({ path }) => findBrokenLink(path) ?? []))]
+}
+
+function listFiles(workspace: Workspace, track: Track) {
+  return [
     ...Object.entries(workspace.isShared ? {} : workspaceFiles).map(([file, text]) => ({
       path: join(workspace.folder, file),
       text: () => text,
@@ -41,9 +52,6 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
       text: () => readStub(task),
     })),
   ]
-  const missing = files.filter(({ path }) => !existsSync(path))
-  for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
-  return missing.map(({ path }) => path)
 }
 
 /** Whether the task's file is an untouched stub that has changed since its release. */
@@ -100,6 +108,7 @@ function refreshTypes(workspace: Workspace, source: string): void {
 
 function writeDeclarations(workspace: Workspace, name: string, text: string): void {
   const path = statePath(workspace, 'types', name)
+  if (isLink(path) || findBrokenLink(path)) return
   if (withDiskErrors(path, () => existsSync(path) && readFileSync(path, 'utf8') === text)) return
   writeFileAtomic(workspace, path, text, { durable: false })
 }

@@ -4,7 +4,7 @@ import { UserError } from '../../common/user-error.ts'
 import { getErrorCode, readIfExists, toDiskError } from './disk-error.ts'
 import { linkCommands, linkFolder, linkName, linkScript, renderLinkPackage } from './link-package.ts'
 import { defaultManifest, manifestPath, readDependency } from './npm-manifest.ts'
-import { ensureFolder, isFolder, resolveLinks } from './paths.ts'
+import { ensureFolder, isFolder, isLink, resolveLinks } from './paths.ts'
 import type { Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
@@ -40,7 +40,15 @@ export function linkWorkspace(workspace: Workspace, installation: string): void 
   }
   // This comes last, because a package.json hides an enclosing clone from npx.
   if (readDependency(workspace) === 'no-manifest')
-    writeFileAtomic(workspace, manifestPath(workspace), defaultManifest, { durable: false })
+    writeUnlessLink(workspace, manifestPath(workspace), defaultManifest)
+}
+
+function writeUnlessLink(workspace: Workspace, path: string, text: string): void {
+  if (isLink(path)) {
+    const problem = existsSync(path) ? 'a symbolic link' : 'a symbolic link whose target is missing'
+    throw new UserError('linked-file', `${path} is ${problem}. Remove the link to get a new file.`)
+  }
+  writeFileAtomic(workspace, path, text, { durable: false })
 }
 
 const installedPath = ({ folder }: Workspace) => join(folder, 'node_modules', linkName)
@@ -118,7 +126,7 @@ function planFile(workspace: Workspace, path: string, text: string): LinkRepair[
   const isExecutable = text.startsWith('#!') && !isWindows
   if (readIfExists(path)?.toString() === text && (!isExecutable || statSync(path).mode & 0o100)) return []
   const write = () => {
-    writeFileAtomic(workspace, path, text, { durable: false })
+    writeUnlessLink(workspace, path, text)
     if (isExecutable) chmodSync(path, 0o755)
   }
   return [write]

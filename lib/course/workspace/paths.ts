@@ -1,4 +1,4 @@
-import { mkdirSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, lstatSync, mkdirSync, realpathSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { getErrorCode } from './disk-error.ts'
 
@@ -23,6 +23,19 @@ export function isFolder(path: string): boolean {
     // Treat an inaccessible path as missing.
     return false
   }
+}
+
+export function isLink(path: string): boolean {
+  try {
+    return lstatSync(path).isSymbolicLink()
+  } catch {
+    return false
+  }
+}
+
+/** Returns `path` or one of its parents, if that is a symbolic link whose target is missing. */
+export function findBrokenLink(path: string): string | undefined {
+  return listAncestors(path).find((ancestor) => !existsSync(ancestor) && isLink(ancestor))
 }
 
 /** Replaces recursive `mkdirSync`, which misreports a read-only disk as ENOENT on Node 20. */

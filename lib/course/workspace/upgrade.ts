@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { ignoreUserError } from '../../common/user-error.ts'
 import { linkWorkspace } from './link.ts'
+import { isLink } from './paths.ts'
 import { statePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
@@ -18,7 +19,7 @@ const gitRules = {
 export function upgradeWorkspace(workspace: Workspace, installation: string): void {
   for (const [name, text] of Object.entries(gitRules)) {
     const path = statePath(workspace, name)
-    if (!existsSync(path)) writeFileAtomic(workspace, path, text, { durable: false })
+    if (!existsSync(path) && !isLink(path)) writeFileAtomic(workspace, path, text, { durable: false })
   }
   linkWorkspace(workspace, installation)
 }

@@ -4,7 +4,12 @@ import { allTasks, loadTrack, type Track } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { chooseNewFolder, locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
-import { createWorkspace, ensureWorkspace, updateStubs } from '../../../course/workspace/create.ts'
+import {
+  createWorkspace,
+  ensureWorkspace,
+  listBrokenLinks,
+  updateStubs,
+} from '../../../course/workspace/create.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { buildTrackEntries, findLearner } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
@@ -22,6 +27,8 @@ export async function run({ args: [name], options, context }: StartInvocation): 
   const track = loadTrack(root)
   const task = name === undefined ? undefined : requireTask(track, name, context.cwd)
   const workspace = openWorkspace(root, track, context)
+  for (const link of listBrokenLinks(workspace, track))
+    context.notify(`Skipped ${formatPath(link, context.cwd)}: it's a symbolic link whose target is missing.`)
   if (workspace.isShared) context.notify(describeSharedWorkspace(workspace))
   else await setUpProject(workspace, root, context)
   const learner = findLearner(context)
