@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import treeGrader from '../../exercises/3-topology-aware-gossip/2-tree-failure/grader/grader.ts'
 import swimGrader from '../../exercises/5-beyond-the-track/1-swim/grader/grader.ts'
 import { listCompletions } from '../../lib/cli/commands/completion/candidates.ts'
 import { commands } from '../../lib/cli/commands.ts'
@@ -90,6 +91,10 @@ const cwd = createTempDir({
       until: 12_900,
     },
   }),
+  'tree.plan.json': serializePlanFile({
+    task: '3.2',
+    plan: { ...createPlaygroundPlan(treeGrader, { seed: 1 }), operations: plan.operations, until: 7000 },
+  }),
   'bad.plan.json': serializePlanFile({ task: '1.5', plan: { ...plan, until: -1 } }),
   'throws.ts': `export default function (node) {
   node.on('read', () => ({ type: 'read_ok', messages: [] }))
@@ -120,10 +125,13 @@ describe.concurrent('a plan file', () => {
       1,
       /n1 can't send to n2.*broadcast 7 at n1.*heals.*7 · n2 lacks 7.*didn't converge/,
     ],
-    ['no-partitions', floods, 0, /7 · n2 lacks 7.*replicas differ\./],
+    ['no-partitions', floods, 0, /7 · n2 lacks 7.*replicas differ\..*after the partition at 1 ms\./],
     ['disconnected', programPath('1.3', 'solution.ts'), 0, /n3 lacks 7.*replicas differ\./],
     ['three-crashes', 'silent.ts', 1, /didn't converge/],
-    ['four-crashes', 'silent.ts', 0, /replicas differ\./],
+    ['four-crashes', 'silent.ts', 0, /replicas differ\..*after the crash of n5 at 50 ms\./],
+    ['tree', 'silent.ts', 1, /didn't converge/],
+    // This program has no handler for `check_acks`, and needs none.
+    ['tree', programPath('3.2', 'solution.ts'), 0, /✓ 3.2 The replicas agree/],
     ['longer-deadline', floods, 0, /differ so far/],
     ['partition', retries, 0, /n2 learns 7.*replicas agree/],
     ['copies', retries, 0, /n2 learns 100, 200.*replicas agree/],

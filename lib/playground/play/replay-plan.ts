@@ -7,18 +7,20 @@ import { explainBuildError, explainExit, type FatalError } from '../../report/fa
 import { Run } from '../../rules/checks/run.ts'
 import { selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
-import { requiresConvergence } from '../../rules/grader/replica-rules.ts'
+import { listConvergenceModels } from '../../rules/grader/replica-rules.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
+import { findExcludedFault } from '../../rules/scenarios/fault-model.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
+import { type Fault, observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { observeWrittenKeys } from './setup.ts'
+import { addTimerPolls, observeWrittenKeys } from './setup.ts'
 
-/** Replicas that just `differ` don't fail, because we can't tell if the task requires convergence in such a run. */
 export type PlanOutcome =
-  | Agreement
+  | Exclude<Agreement, { kind: 'differ' }>
+  /** This isn't a failure. Either the task doesn't require convergence after the `excuse`, or we can't tell if it does. */
+  | { kind: 'differ'; excuse?: Fault }
   | { kind: 'error'; error: FatalError }
   | { kind: 'unreadable'; node: string; detail: string }
   /** The task requires convergence, and the replicas differ after its deadline, or before it. */
@@ -37,7 +39,9 @@ export async function replayPlan(
   if (bundled.kind === 'build-error')
     return { outcome: { kind: 'error', error: explainBuildError(bundled.error, program.file) } }
   const { bundle } = bundled
-  const [trace] = (await runBundle(sandbox, bundle, [observeWrittenKeys(plan)])) as [Trace]
+  const [trace] = (await runBundle(sandbox, bundle, [observeWrittenKeys(addTimerPolls(plan, grader))])) as [
+    Trace,
+  ]
   const error = await explainExit(new Run(trace), bundle, { ...program, execution: selectExecution(bundled) })
   return { outcome: error ? { kind: 'error', error } : getOutcome(trace, grader), featuredRun: trace, bundle }
 }
@@ -48,17 +52,29 @@ export function isFailedOutcome({ kind }: PlanOutcome): boolean {
 
 /** What the playground shows at the end of the run. */
 function getOutcome(trace: Trace, grader: Grader): PlanOutcome {
+  const { plan } = trace
   const unreadable = trace.events.find((event) => event.kind === 'unreadable')
-  if (unreadable && observesReplicas(trace.plan))
+  if (unreadable && observesReplicas(plan))
     return { kind: 'unreadable', node: unreadable.node, detail: unreadable.detail }
   const network = buildLiveNetworkView(trace)
   const { end } = network.propagation
   const agreement = getAgreement(network, end)
   if (agreement.kind !== 'differ') return agreement
-  if (!requiresConvergence(grader, trace.plan)) return agreement
-  // A latency limit holds only on its own scenario's network.
-  const isOverdue = compareReplicas(network, end).items.some(
-    ({ marked, replicas }) => marked && marked.mark !== 'late' && !areEqual(replicas),
-  )
-  return { kind: isOverdue ? 'diverged' : 'unsettled' }
+  const models = listConvergenceModels(grader)
+  const hasUnknownRequest = plan.operations.some(({ body }) => !Object.hasOwn(grader.contract, body.type))
+  if (models.length === 0 || hasUnknownRequest) return { kind: 'differ' }
+  const excluded = findExcludedFault(models, plan)
+  if (excluded) return { kind: 'differ', excuse: excluded }
+  const { items, running } = compareReplicas(network, end)
+  const excuses: (Fault | undefined)[] = []
+  for (const { entries, read } of items.filter(({ replicas }) => !areEqual(replicas)))
+    for (const node of running) {
+      const { mark } = read(node)
+      // A latency limit holds only on its own scenario's network.
+      if (mark === undefined || mark === 'late') continue
+      excuses.push(entries[0] && grader.excuseMissingValue?.(plan, node, entries[0].value))
+    }
+  if (excuses.includes(undefined)) return { kind: 'diverged' }
+  const [excuse] = excuses
+  return excuse ? { kind: 'differ', excuse } : { kind: 'unsettled' }
 }

@@ -1,3 +1,4 @@
+import { difference } from 'es-toolkit'
 import { UserError } from '../../common/user-error.ts'
 import type { Grader, Scenario } from '../../rules/grader/grader.ts'
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
@@ -62,6 +63,14 @@ export function observeWrittenKeys(plan: Plan): Plan {
   const { observe } = plan
   if (plan.scenario !== scenario || !isStore(plan) || !observe || !('keys' in observe)) return plan
   return { ...plan, observe: { ...observe, addsWrittenKeys: true } }
+}
+
+/** A playground has only the polls in the contract. A correct program may need another as its timer, such as 3.2's `check_acks`. */
+export function addTimerPolls(plan: Plan, grader: Grader): Plan {
+  if (plan.scenario !== scenario) return plan
+  const featured = buildFeaturedPlan(grader)
+  const timers = difference(featured.polls ?? [], listDocumentedPolls(featured) ?? [])
+  return timers.length === 0 ? plan : { ...plan, polls: [...(listDocumentedPolls(plan) ?? []), ...timers] }
 }
 
 /** The playground's cluster size, and its topology's shape if the task has a `topology` request. */

@@ -7,10 +7,11 @@ import {
   formatList,
   formatMetric,
   formatOffset,
+  formatTime,
 } from '../../common/format.ts'
 import type { LiveAction } from '../../rules/scenarios/live-plan.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
-import type { Latency } from '../../simulator/trace/plan.ts'
+import type { Fault, Latency } from '../../simulator/trace/plan.ts'
 
 export const formatPercent = (probability: number) => `${formatMetric(probability * 100)}%`
 
@@ -65,6 +66,30 @@ export function describeAction(action: LiveAction, nodes: string[]): string {
       return `Drop ${describeMessage(action.message)}`
     case 'duplicate-message':
       return `Duplicate ${describeMessage(action.message)}`
+  }
+}
+
+/** A noun phrase, such as "the crash of n2 at 1 s". */
+export function nameFault(fault: Fault): string {
+  const time = formatTime('at' in fault ? fault.at : fault.from)
+  switch (fault.kind) {
+    case 'partition':
+      return `the partition at ${time}`
+    case 'crash':
+    case 'pause':
+      return `the ${fault.kind} of ${fault.node} at ${time}`
+    case 'crash-after-sending':
+      return `the crash of ${fault.node} when it sends "${fault.type}"`
+    case 'clock-step':
+      return `the clock skew of ${fault.node} at ${time}`
+    case 'loss':
+      return `the loss rate of ${formatPercent(fault.probability)}, set at ${time}`
+    case 'latency':
+      return `the latency of ${formatLatency(fault.latency)}, set at ${time}`
+    case 'drop-message':
+      return `the loss of ${describeMessage(fault.message)} at ${time}`
+    case 'duplicate-message':
+      return `the duplication of ${describeMessage(fault.message)} at ${time}`
   }
 }
 

@@ -4,9 +4,10 @@ import type { JudgedReplay } from '../../playground/challenges/judge.ts'
 import { listActions } from '../../playground/play/actions.ts'
 import { isFailedOutcome, type PlanOutcome } from '../../playground/play/replay-plan.ts'
 import { Run } from '../../rules/checks/run.ts'
+import { harnessClientId } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
-import { describeAction } from '../format/actions.ts'
+import { describeAction, nameFault } from '../format/actions.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import {
   formatPath,
@@ -139,7 +140,12 @@ function describeOutcome(outcome: PlanOutcome): string {
 }
 
 function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
-  const rejected = indexTrace(trace).operations.filter(({ reply }) => reply?.body.type === 'error')
+  const rejected = indexTrace(trace)
+    // A poll that isn't in the contract needs no handler.
+    .operations.filter(
+      ({ client, request }) => client !== harnessClientId || request.type in trace.plan.contract,
+    )
+    .filter(({ reply }) => reply?.body.type === 'error')
   const text = rejected[0]?.reply?.body.text
   if (rejected.length === 0) return []
   const example = typeof text === 'string' ? ` The first error was: ${sanitize(text)}` : ''
@@ -152,6 +158,11 @@ function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
 function renderDetails(outcome: PlanOutcome, style: RenderOptions): string[] {
   // A plan file has no run ID, so there's no replay command to suggest.
   if (outcome.kind === 'error') return renderErrorDetails(outcome.error, style)
+  if (outcome.kind === 'differ' && outcome.excuse)
+    return wrap(
+      `This isn't counted as a failure, because the task doesn't require convergence after ${sanitize(nameFault(outcome.excuse))}.`,
+      style.width,
+    )
   if (outcome.kind === 'differ')
     return wrap("This isn't counted as a failure. Only grading checks all of the task's rules.", style.width)
   if (outcome.kind !== 'unsettled') return []

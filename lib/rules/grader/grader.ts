@@ -1,8 +1,8 @@
 import type { Amount } from '../../course/track/limits.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
-import type { Body, Json } from '../../simulator/protocol/message.ts'
+import type { Body, Json, Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
-import type { Latency, Plan, PlanDraft, ReplicaRules, Topology } from '../../simulator/trace/plan.ts'
+import type { Fault, Latency, Plan, PlanDraft, ReplicaRules, Topology } from '../../simulator/trace/plan.ts'
 import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
 import type { Finding, PictureKind } from '../checks/finding.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
@@ -47,6 +47,8 @@ export type Grader = {
   /** Earlier tasks' challenges that this task's design withstands. The debrief replays the learner's attack on one. */
   answers?: { task: string; slug: string }[]
   playground?: PlaygroundSpec
+  /** The fault after which a node needn't get a value, although the fault models allow it. `replay` of a plan file uses it. */
+  excuseMissingValue?(plan: Plan, node: string, value: Value): Fault | undefined
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string
   /**

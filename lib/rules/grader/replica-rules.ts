@@ -1,5 +1,5 @@
 import type { Plan, PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
-import { allowsFaults } from '../scenarios/fault-model.ts'
+import type { FaultModel } from '../scenarios/fault-model.ts'
 import type { Check, Grader } from './grader.ts'
 
 /**
@@ -43,19 +43,16 @@ export function addReplicaModel(plan: Plan, grader: Grader): Plan {
   return { ...plan, replicas, expects: { ...getPlaygroundRules(grader, plan), ...expects } }
 }
 
-/** Whether a required check makes replicas converge under a fault model that allows this plan's faults. */
-export function requiresConvergence({ scenarios, checks, replicas, contract }: Grader, plan: Plan): boolean {
+/** The fault models under which the task requires replicas to converge. */
+export function listConvergenceModels({ scenarios, checks, replicas }: Grader): FaultModel[] {
   // A membership model has its own deadlines.
   const hasDeadline = (scenario: string) =>
     replicas?.kind === 'membership' ||
     checks.some(
       (check) => !check.isStar && (check.deadlineMs || check.expects) && check.scenarios.includes(scenario),
     )
-  return (
-    plan.operations.every(({ body }) => Object.hasOwn(contract, body.type)) &&
-    scenarios.some(
-      ({ name, faultModel }) => faultModel && hasDeadline(name) && allowsFaults(faultModel, plan),
-    )
+  return scenarios.flatMap(({ name, faultModel }) =>
+    faultModel && (faultModel.valueDeadlineMs || hasDeadline(name)) ? faultModel : [],
   )
 }
 

@@ -1,4 +1,4 @@
-import { pick } from 'es-toolkit'
+import { isEqual, pick } from 'es-toolkit'
 import type { Fault, Latency, Plan } from '../../simulator/trace/plan.ts'
 import { distancesFrom } from '../checks/graph.ts'
 
@@ -55,40 +55,59 @@ export function hasFaults(model: FaultModel): boolean {
   return [...listOutageKinds(model), loss, duplicate, reorder, clockSkewMs, clockStepMs].some(Boolean)
 }
 
-/** Whether the model has each of the plan's kinds of fault, and as much loss, as long a pause and as many crashes. */
-export function allowsFaults(model: FaultModel, plan: Plan): boolean {
-  const { crashes, pauses, loss = 0 } = model
-  function allows(fault: Fault): boolean {
-    switch (fault.kind) {
-      case 'partition':
-        return model.partitions !== undefined
-      case 'crash':
-        return (fault.restartAt === undefined ? crashes : crashes?.downMs) !== undefined
-      case 'pause':
-        return fault.to - fault.from <= (pauses?.durationMs.max ?? 0)
-      case 'loss':
-        return fault.probability <= loss
-      case 'drop-message':
-        return loss > 0
-      case 'duplicate-message':
-        return model.duplicate !== undefined
-      case 'clock-step':
-        return model.clockStepMs !== undefined
-      case 'crash-after-sending':
-      case 'latency':
-        return false
-    }
-  }
-  return (plan.loss ?? 0) <= loss && plan.faults.every(allows) && allowsSurvivors(model, plan)
+/** Returns a fault of the plan that none of the models allows, or the crash that leaves too few nodes up. */
+export function findExcludedFault(models: FaultModel[], plan: Plan): Fault | undefined {
+  const steadyLoss: Fault = { kind: 'loss', from: 0, to: plan.until, probability: plan.loss ?? 0 }
+  const faults = [steadyLoss, ...plan.faults].filter(
+    (fault) => ('at' in fault ? fault.at : fault.from) < plan.until,
+  )
+  const excluded = faults.find((fault) => !models.some((model) => allowsFault(model, fault, plan)))
+  if (excluded) return excluded
+  const crashes = faults
+    .filter((fault) => fault.kind === 'crash' || fault.kind === 'crash-after-sending')
+    .filter((crash) => crash.kind !== 'crash' || crash.restartAt === undefined)
+  const down = crashes.map(({ node }) => node)
+  const isAllowed = (nodes: string[]) => models.some((model) => allowsSurvivors(model, plan, nodes))
+  return isAllowed(down) ? undefined : crashes.find((_, index) => !isAllowed(down.slice(0, index + 1)))
 }
 
-/** No task requires a value to get past a node that stays down, if the topology has no other path. */
-function allowsSurvivors({ crashes }: FaultModel, { nodes, faults, topology }: Plan): boolean {
-  const down = faults.flatMap((fault) =>
-    fault.kind === 'crash' && fault.restartAt === undefined ? fault.node : [],
-  )
+/** Whether the model has this kind of fault, and as much loss, as long a pause or as slow a network. */
+function allowsFault(model: FaultModel, fault: Fault, plan: Plan): boolean {
+  const { crashes, pauses, loss = 0 } = model
+  switch (fault.kind) {
+    case 'partition':
+      return model.partitions !== undefined
+    case 'crash':
+      return (fault.restartAt === undefined ? crashes : crashes?.downMs) !== undefined
+    case 'crash-after-sending':
+      return crashes !== undefined
+    case 'pause':
+      return fault.to - fault.from <= (pauses?.durationMs.max ?? 0)
+    case 'loss':
+      return fault.probability <= loss
+    case 'drop-message':
+      return loss > 0
+    case 'duplicate-message':
+      return model.duplicate !== undefined
+    case 'clock-step':
+      return model.clockStepMs !== undefined
+    case 'latency':
+      // A playground's usual latency may be higher than its task's.
+      return isNoSlower(fault.latency, model.latency) || isNoSlower(fault.latency, plan.latency)
+  }
+}
+
+function isNoSlower(latency: Latency, limit: Latency): boolean {
+  if (latency.kind === 'exponential' || limit.kind === 'exponential') return isEqual(latency, limit)
+  const maxMs = latency.kind === 'constant' ? latency.ms : latency.max
+  return maxMs <= (limit.kind === 'constant' ? limit.ms : limit.max)
+}
+
+/** No task requires a value to get past a node that stays down, if no other path is allowed. */
+function allowsSurvivors({ crashes }: FaultModel, plan: Plan, down: string[]): boolean {
+  const { nodes, topology, allowsAnyLink } = plan
   if (down.length > (crashes?.maxCount ?? 0)) return false
-  if (down.length === 0 || topology === undefined) return true
+  if (down.length === 0 || topology === undefined || allowsAnyLink) return true
   const survivors = nodes.filter((node) => !down.includes(node))
   const reachable = distancesFrom(pick(topology, survivors), survivors[0] as string)
   return survivors.every((node) => reachable.has(node))

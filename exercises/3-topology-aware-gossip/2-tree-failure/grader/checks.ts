@@ -7,7 +7,16 @@ import {
   findWrites,
   broadcastWorkload as workload,
 } from '#sets'
-import { containsValue, isAcknowledged, isOpenAt, type Operation, type SentMessage, type Value } from '#trace'
+import {
+  containsValue,
+  type Fault,
+  isAcknowledged,
+  isOpenAt,
+  type Operation,
+  type PlanDraft,
+  type SentMessage,
+  type Value,
+} from '#trace'
 
 /** The time a node has to ack a value when no node fails. */
 const ackDeadlineMs = 500
@@ -156,6 +165,25 @@ export function* reachesLiveNodes(run: Run) {
       steps: [...path, ...describeOutages(run, deadline).filter(isNew)],
     })
   }
+}
+
+/** The Goal's exceptions: at most two nodes fail, the origin stays up, and a restarted node needs only later values. */
+export function excuseMissingValue(
+  { operations, faults }: PlanDraft,
+  node: string,
+  value: Value,
+): Fault | undefined {
+  const write = operations.find(({ body }) => body.type === 'broadcast' && body.message === value)
+  if (write === undefined) return undefined
+  const failedNodes = new Set<string>()
+  for (const fault of faults) {
+    if (fault.kind !== 'crash' && fault.kind !== 'crash-after-sending' && fault.kind !== 'pause') continue
+    failedNodes.add(fault.node)
+    if (failedNodes.size > 2) return fault
+    const isOverBeforeWrite = fault.kind === 'crash' && (fault.restartAt ?? Infinity) < write.at
+    if (fault.kind !== 'pause' && !isOverBeforeWrite && [node, write.node].includes(fault.node)) return fault
+  }
+  return undefined
 }
 
 /**

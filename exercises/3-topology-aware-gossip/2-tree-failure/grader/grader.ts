@@ -8,6 +8,7 @@ import {
   avoidsResends,
   catchesUp,
   crossesEachEdgeOnce,
+  excuseMissingValue,
   reachesLiveNodes,
   sentValues,
   valuesFromPeers,
@@ -75,4 +76,5 @@ export default defineGrader({
   answers: [{ task: '3.1', slug: 'one-message' }],
   challenges,
   playground: { nodes: 7 },
+  excuseMissingValue,
 })
