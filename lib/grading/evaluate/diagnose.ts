@@ -36,6 +36,8 @@ const relevanceTests = new WeakMap<RunFailure, (evidence: Evidence) => boolean>(
 /** The detector's first observation that is about this failure. Every diagnosis goes through this function. */
 export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | undefined {
   const { run } = failure
+  // Detectors need to know what the nodes stored.
+  if (run.plan.unobserved) return undefined
   // A storm's steps show only its first lap, but the evidence for its cause may be anywhere in the run.
   const isStoppedStorm = failure.finding?.reason === 'message-storm' && run.trace.end.kind === 'capped'
   const finding = isStoppedStorm ? undefined : failure.finding

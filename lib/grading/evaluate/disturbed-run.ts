@@ -1,9 +1,12 @@
 // A stdin/stdout node gets the observer's reads as ordinary input. If any input restarts one of its timers, as with
 // `time.After` in a `select`, our reads can postpone its gossip forever. Go doesn't show its timers, so this takes an experiment.
 
+import { checkFinalReadsAgree } from '../../rules/checks/final-reads.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { listReadRequests, type Plan } from '../../simulator/trace/plan.ts'
+import { evaluateCheck, type FailedCheck, isConvergenceRule } from './evaluate.ts'
 import { type ProgramUnderTest, runAndCheck } from './run-and-check.ts'
+import { removeObserver } from './unobserved-runs.ts'
 
 /** Late enough that the node has finished starting. */
 const writeAt = 200
@@ -14,24 +17,30 @@ const timerErrorMs = 2
 
 type Rerun = (plan: Plan) => Promise<Run>
 
-/** Whether the observer's reads changed when the nodes sent their messages, so that a failure in `run` may be our doing. */
-export async function isDisturbedByReads(subject: ProgramUnderTest, run: Run): Promise<boolean> {
-  const { observe, ...unobserved } = run.plan
-  if (observe === undefined || hasFaultyRead(run)) return false
-  const rerun: Rerun = async (plan) =>
-    (await runAndCheck({ ...subject, grader: { ...subject.grader, checks: [] } }, plan)).run
-  // Reads also draw from Go's RNG, so a program with random choices has another run without them, whatever its timers do.
-  if (!(await readsPostponeSends(run.plan, subject.grader.writeType, rerun))) return false
-  return listSendTimes(await rerun(unobserved)) !== listSendTimes(run)
+/** Whether a read restarts one of the program's timers, and the failure goes away without the observer's reads. */
+export async function isDisturbedByReads(subject: ProgramUnderTest, failure: FailedCheck): Promise<boolean> {
+  const { plan } = failure.failingRun.run
+  if (plan.observe === undefined || needsObserver(failure)) return false
+  const rerun: Rerun = async (other) =>
+    (await runAndCheck({ ...subject, grader: { ...subject.grader, checks: [] } }, other)).run
+  // This comes first, because reads also draw from Go's RNG, so any failure may go away by luck.
+  if (!(await readsRestartTimer(plan, subject.grader.writeType, rerun))) return false
+  const unobserved = await rerun(removeObserver(plan))
+  return unobserved.trace.end.kind === 'finished' && evaluateCheck(failure.check, unobserved).kind === 'holds'
 }
 
-/** After a timer, a read's apparent side effect may be a timer that it restarted with a shorter delay. */
-function hasFaultyRead({ trace: { events } }: Run): boolean {
-  return events.some(({ kind, id }) => kind === 'unreadable' && events[id - 1]?.kind !== 'timer')
+/** Whether only the observer saw the failure. An unobserved run would then hide it, whatever its cause. */
+function needsObserver({ check, failingRun: { run, finding } }: FailedCheck): boolean {
+  if (isConvergenceRule(check)) return checkFinalReadsAgree(run).kind !== 'fails'
+  const observations = ['learn', 'forget', 'repeat', 'restamp', 'unreadable']
+  return finding.steps.some(({ kind }) => observations.includes(kind))
 }
 
-/** Gives one write to a node whose peers are down. Then repeats that, with a read just before each kind of message is due. */
-async function readsPostponeSends({ observe, ...plan }: Plan, writeType: string | undefined, rerun: Rerun) {
+/**
+ * Gives one write to a node whose peers are down. Then repeats that, with a read just before each kind of message is due.
+ * A restarted timer sends its message later, and the later the read, the later the message.
+ */
+async function readsRestartTimer({ observe, ...plan }: Plan, writeType: string | undefined, rerun: Rerun) {
   const write = plan.operations.find(({ body }) => body.type === writeType)
   const node = write?.node ?? (plan.nodes[0] as string)
   const requests = [
@@ -49,9 +58,17 @@ async function readsPostponeSends({ observe, ...plan }: Plan, writeType: string 
   const dueAt = findFirstSends(await rerun(alone))
   const [body] = observe ? listReadRequests(observe) : []
   if (dueAt.size === 0 || body === undefined) return false
-  const reads = [...dueAt.values()].map((at) => ({ at: at - timerErrorMs, client: 'c2', node, body }))
-  const sentAt = findFirstSends(await rerun({ ...alone, operations: [...requests, ...reads] }))
-  return [...dueAt].some(([type, at]) => (sentAt.get(type) ?? Number.POSITIVE_INFINITY) > at + timerErrorMs)
+  const readBefore = async (leadMs: number) => {
+    const reads = [...dueAt.values()].map((at) => ({ at: at - leadMs, client: 'c2', node, body }))
+    const operations = [...requests, ...reads]
+    return findFirstSends(await rerun({ ...alone, operations, until: alone.until + watchMs }))
+  }
+  const afterEarlyRead = await readBefore(4 * timerErrorMs)
+  const afterLateRead = await readBefore(timerErrorMs)
+  return [...dueAt].some(([type, at]) => {
+    const postponedTo = afterEarlyRead.get(type) ?? 0
+    return postponedTo > at && (afterLateRead.get(type) ?? 0) > postponedTo + timerErrorMs
+  })
 }
 
 /** When a timer first sent each type of message after the write. */
@@ -62,9 +79,3 @@ function findFirstSends({ index }: Run): Map<string, number> {
       firstAt.set(event.body.type, event.at)
   return firstAt
 }
-
-const listSendTimes = ({ index }: Run) =>
-  index.serverMessages
-    .map(({ event }) => `${event.src} ${event.at}`)
-    .sort()
-    .join()

@@ -8,6 +8,7 @@ import { runIdForPlan } from '../../report/run-id.ts'
 import { addContextSteps } from '../../rules/checks/context-steps.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import { addErrorSteps } from '../../rules/checks/error-steps.ts'
+import { checkFinalReadsAgree } from '../../rules/checks/final-reads.ts'
 import { type Finding, fail, skip, type Violation } from '../../rules/checks/finding.ts'
 import { explainStorm } from '../../rules/checks/network/storm-loop.ts'
 import { afterMalformedReply } from '../../rules/checks/requests/replies.ts'
@@ -47,7 +48,10 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
 /** Evaluates each check only when its finding is requested. */
 export function* evaluateChecks(grader: Grader, run: Run): Generator<RunEvaluation['findings'][number]> {
   let blocker: Violation | undefined
-  for (const check of grader.checks.filter((other) => canEvaluate(other, run))) {
+  const applicable = grader.checks.filter((check) => canEvaluate(check, run))
+  // Without the observer, the clients' last reads can only show whether the nodes converged.
+  const checks = run.plan.unobserved ? applicable.filter(isConvergenceRule).slice(0, 1) : applicable
+  for (const check of checks) {
     const finding: Finding =
       blocker && !isStormRule(check) ? judgeAfter(blocker, check, run) : judgeRun(check, run)
     if (finding.kind === 'fails' && finding.skipsLaterChecks) blocker = finding
@@ -72,7 +76,8 @@ function judgeRun(check: Check, run: Run): Finding {
 /** Runs one check, and turns an exception into a failure. A trace that it didn't foresee must not abort grading. */
 export function evaluateCheck(check: Check, run: Run): Finding {
   try {
-    const finding = check.evaluate(run)
+    const finding =
+      run.plan.unobserved && isConvergenceRule(check) ? checkFinalReadsAgree(run) : check.evaluate(run)
     if (finding.kind !== 'fails') return finding
     const violation = addErrorSteps(run, finding)
     return run.plan.shrunkFrom ? addContextSteps(run, violation) : violation
@@ -238,6 +243,9 @@ export function hasFailed({ run, findings }: RunEvaluation): boolean {
 }
 
 export const isTrafficRule = ({ modes }: Check) => modes.includes('traffic')
+
+export const isConvergenceRule = ({ isStar, deadlineMs, expects }: Check) =>
+  !isStar && (deadlineMs !== undefined || (typeof expects === 'object' && expects.convergesByEnd === true))
 
 export const isStormRule = ({ modes }: Check) => modes.includes('storm')
 

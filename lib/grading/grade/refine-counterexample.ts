@@ -6,6 +6,7 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import { buildFailedResult, type FailedCheck, type FailingRun } from '../evaluate/evaluate.ts'
 import { bundleSolution } from '../evaluate/fairness.ts'
 import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'
+import { compareWithObserved } from '../evaluate/unobserved-runs.ts'
 import { addCounterfactual } from '../shrink/counterfactuals.ts'
 import { findCrashFailure } from '../shrink/crash-failure.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
@@ -47,7 +48,7 @@ async function shrink(
 /** Tests whether one unusual key or value decides the failure or the crash. */
 export async function addDataDiagnosis(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { task, grader, sandbox, bundled, shrinkSignal: signal } = job
-  if (bundled.kind !== 'built') return judgment
+  if (bundled.kind !== 'built' || judgment.failure?.failingRun.run.plan.unobserved) return judgment
   const options = { task, grader, sandbox, program: bundled.bundle, signal }
   return { ...judgment, dataDiagnosis: await diagnoseData(options, judgment) }
 }
@@ -56,6 +57,8 @@ export async function addDataDiagnosis(job: GradingJob, judgment: Judgment): Pro
 export function explainCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { grader, sandbox, shrinkSignal: signal } = job
   return replaceCounterexample(job, judgment, async (failure, program) => {
+    if (failure.failingRun.run.plan.unobserved)
+      return compareWithObserved({ grader, sandbox, program }, failure.failingRun)
     return (judgment.dataDiagnosis ?? diagnoseSelection(judgment))
       ? failure.failingRun
       : addCounterfactual({ ...failure, grader, sandbox, program, signal })

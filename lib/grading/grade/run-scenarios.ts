@@ -2,10 +2,11 @@ import { mapLazily } from '../../common/lazy-list.ts'
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isHeavyRun, isLimitRun, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { heavyWork } from '../../runtime/sandbox/run-in-order.ts'
-import { listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { hasFailed, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { type ConfirmedRun, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
-import { addOutcome, createTally, isNewFailure, selectChecks, type Tally } from '../evaluate/tally.ts'
+import { addOutcome, addRun, createTally, isNewFailure, selectChecks, type Tally } from '../evaluate/tally.ts'
+import { planUnobservedRuns } from '../evaluate/unobserved-runs.ts'
 import type { GradingJob } from './job.ts'
 
 /** How long to keep looking for a correctness failure in a program that is over budget. */
@@ -13,7 +14,7 @@ const maxOverBudgetEvents = 500_000
 /** How many heavy runs to sit through while looking for a failure in a program that has no verdict. */
 const maxSlowRuns = 3
 
-/** Adds the job's runs to a tally in order, until the rest aren't worth waiting for. */
+/** Adds the job's runs to a tally in order, until the rest aren't worth waiting for. See also unobserved-runs.ts. */
 export async function runScenarios(job: GradingJob): Promise<Tally> {
   const { grader, runs, bundled, execution, onEvent } = job
   let tally = createTally(grader, runs)
@@ -31,6 +32,13 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
     isNewFailure: (evaluation) => isNewFailure(tally, evaluation),
     // Once the program can't pass, a prompt answer matters more than what a heavy run might add.
     abandonment: { maxWork: heavyWork / execution.slowdown, isActive: () => tally.standing !== 'holds' },
+  })
+  const wouldPass = tally.standing === 'holds' && !tally.missedGoal
+  if (!wouldPass || !execution.usesStdio || !execution.isRepeatable) return tally
+  // Only a failure counts, so that each check still reports the runs that it was planned for.
+  const unobserved = planUnobservedRuns(tally.witnesses.passed)
+  await runAndConfirmEach({ ...job, program: bundled.bundle }, unobserved, (outcome) => {
+    if (outcome.kind === 'judged' && hasFailed(outcome.evaluation)) tally = addRun(tally, outcome.evaluation)
   })
   return tally
 }

@@ -54,7 +54,7 @@ async function mayBeOurDoing(job: GradingJob, { tally, failure }: Selection): Pr
   const { bundled, execution } = job
   if (bundled.kind !== 'built' || !execution.usesStdio || !execution.isRepeatable) return false
   if (failure === undefined || tally.fatalRun) return false
-  return isDisturbedByReads({ ...job, program: bundled.bundle }, failure.failingRun.run)
+  return isDisturbedByReads({ ...job, program: bundled.bundle }, failure)
 }
 
 /** Discards the runs, because any of them may have been disturbed. */

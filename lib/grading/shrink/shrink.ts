@@ -39,6 +39,8 @@ const stormCaps = [200, 800, 3200]
  * and so on. Then shortens the IDs, values, keys and timestamps that are left. A limit run is bisected instead.
  */
 export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun> {
+  // Shrinking follows the nodes' state, which an unobserved run doesn't have.
+  if (options.failingRun.run.plan.unobserved) return options.failingRun
   const atThreshold = await shrinkToThreshold(options)
   // Removing anything else would change the amount.
   if (atThreshold?.run.plan.limit) return atThreshold

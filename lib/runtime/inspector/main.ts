@@ -70,7 +70,7 @@ const guard = <Result>(call: () => Result) =>
   hasAttached ? breakpoints.run({ canPause: isSelected }, call) : call()
 
 const guardedProgram: NodeProgram = {
-  timersInReads: program.timersInReads,
+  readsMaySetTimers: program.readsMaySetTimers,
   create(host) {
     const instance = program.create(host)
     return {

@@ -77,7 +77,6 @@ export function runGo(
     receive: (message, contractViolation) => node.receive(message, contractViolation),
     query(requests, onReply) {
       isReading = true
-      timers.beginRead()
       node.query(requests, onReply)
       isReading = false
     },

@@ -26,6 +26,12 @@ export type SimContext = {
   onInvalidProgram(detail: string): void
 }
 
+/**
+ * Every timer is followed by a read, so a read that leaves a timer would start an endless chain. It's cut after this many
+ * timers in a row that reads set, and that sent nothing.
+ */
+const maxIdleReads = 2
+
 /** A simulated node. Each restart creates a new incarnation with a fresh program instance. */
 export class SimNode {
   readonly id: string
@@ -37,8 +43,10 @@ export class SimNode {
   #incarnation = 0
   #clockOffset: number
   #timersStartAt: Micros = 0
-  /** Maps each pending timer to the event that set it. */
-  readonly #timers = new Map<number, EventCause | undefined>()
+  /** Each pending timer has the event that set it, and the value of `#idleReads` for when it fires. */
+  readonly #timers = new Map<number, { cause: EventCause | undefined; idleReads: number }>()
+  /** How many timers in a row, each set by a read, led to the current event. */
+  #idleReads = 0
   /** The first side effect that the program attempted during an observation. */
   #sideEffect: string | undefined
   #isObserving = false
@@ -69,6 +77,7 @@ export class SimNode {
 
   start(): void {
     this.#incarnation++
+    this.#idleReads = 0
     const { observe, seed, rngIds } = this.#context.plan
     this.#observer = observe === undefined ? undefined : new StateObserver(this.#extendedConfig ?? observe)
     const random = createRng(seed, `node ${rngIds?.[this.id] ?? this.id} life ${this.#incarnation}`)
@@ -117,6 +126,7 @@ export class SimNode {
     // Validating the plan's own topology once per node would take quadratic time.
     const needsValidation = isRequest && !(isLargeCluster(plan) && isStartupTopology(message))
     const violation = needsValidation ? findContractViolation(plan.contract, message.body) : undefined
+    this.#idleReads = 0
     this.#instance?.receive(message, violation)
   }
 
@@ -126,10 +136,11 @@ export class SimNode {
 
   /** The ID of the event that set the timer, if the trace has that event. */
   findTimerCause(timer: number): number | undefined {
-    return this.#timers.get(timer)?.recordedId
+    return this.#timers.get(timer)?.cause?.recordedId
   }
 
   fireTimer(timer: number): void {
+    this.#idleReads = this.#timers.get(timer)?.idleReads ?? 0
     this.#timers.delete(timer)
     this.#instance?.fireTimer(timer)
   }
@@ -144,31 +155,28 @@ export class SimNode {
 
   /** Reads the node's state through its own handlers, and returns the changes. Meanwhile, it can't send or log. */
   observe(): ReturnType<StateObserver['observe']> {
-    if (this.#instance === undefined || this.#observer === undefined) return []
+    if (this.#instance === undefined || this.#observer === undefined || this.#idleReads >= maxIdleReads)
+      return []
     this.#isObserving = true
     this.#sideEffect = undefined
-    const pendingBefore = this.#timers.size
-    const observations = this.#observer.observe(this.#instance, () => this.#endRead(pendingBefore))
+    const observations = this.#observer.observe(this.#instance, () => this.#endRead())
     this.#isObserving = false
     return observations
   }
 
   /** Starts the timers that a read has left, if the program may have them. Returns the read's side effect, if any. */
-  #endRead(pendingBefore: number): string | undefined {
+  #endRead(): string | undefined {
     if (this.#timersOfRead.size === 0) return this.#sideEffect
     const timers = [...this.#timersOfRead]
     this.#timersOfRead.clear()
-    const { timersInReads } = this.#context.program
-    const onlyRestarts = this.#timers.size + timers.length <= pendingBefore
-    const isAllowed = timersInReads === 'any' || (timersInReads === 'restarts' && onlyRestarts)
-    if (!isAllowed) return this.#sideEffect ?? 'set a timer'
-    for (const [timer, ms] of timers) this.#startTimer(timer, ms)
+    if (!this.#context.program.readsMaySetTimers) return this.#sideEffect ?? 'set a timer'
+    for (const [timer, ms] of timers) this.#startTimer(timer, ms, this.#idleReads + 1)
     return this.#sideEffect
   }
 
-  #startTimer(timer: number, ms: number): void {
+  #startTimer(timer: number, ms: number, idleReads = 0): void {
     const now = this.#context.now()
-    this.#timers.set(timer, this.cause)
+    this.#timers.set(timer, { cause: this.cause, idleReads })
     // A delay of 0 only yields, as `setImmediate` does, so it doesn't wait for the node's start.
     const at = ms === 0 ? now + toMicros(1) : Math.max(now, this.#timersStartAt) + Math.max(1, toMicros(ms))
     this.#context.onTimerSet(this, timer, this.#incarnation, at)
@@ -202,6 +210,7 @@ export class SimNode {
         if (hasRestarted) return
         if (typeof dest !== 'string' || dest.length > maxIdLength)
           throw new Error(describeInvalidDestination(dest, context.plan))
+        this.#idleReads = 0
         setMessageIds(body, msgId, inReplyTo)
         context.onSend(this, dest, body, size)
       },

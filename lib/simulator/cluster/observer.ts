@@ -1,7 +1,7 @@
 import { type Body, isRecord, type Json, type Value } from '../protocol/message.ts'
 import { areVectorsEqual, isVersionVector } from '../protocol/version-vector.ts'
 import type { EntryVersions, ReplicaRecord, StoredVersion, UnreadableReason } from '../trace/event.ts'
-import { type KeyObserverConfig, listReadRequests, type ObserverConfig } from '../trace/plan.ts'
+import { type KeyObserverConfig, listReadRequests, type ObserverConfig, selectPart } from '../trace/plan.ts'
 import { formatStoreEntry } from '../trace/writes.ts'
 import type { ProgramInstance } from './program.ts'
 
@@ -233,10 +233,6 @@ function hasVersion(versions: StoredVersion[], wanted: StoredVersion): boolean {
     typeof wanted === 'object' &&
     versions.some((other) => typeof other === 'object' && areVectorsEqual(other, wanted))
   )
-}
-
-function selectPart(item: Json, part: string | undefined): Json {
-  return part !== undefined && isRecord(item) && Object.hasOwn(item, part) ? (item[part] as Json) : item
 }
 
 function isValue(value: unknown): value is Value {

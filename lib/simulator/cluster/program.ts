@@ -54,11 +54,8 @@ export type ProgramInstance = {
 /** Creates isolated instances of a program. */
 export type NodeProgram = {
   create(host: NodeHost): ProgramInstance
-  /**
-   * The timers that the observer's read may leave running. By default, any is a side effect. A stdin/stdout node may restart
-   * one for each line that it gets. Go's runtime sets timers for its own wake-ups, so those say nothing about a handler.
-   */
-  readonly timersInReads?: 'restarts' | 'any' | undefined
+  /** By default, a timer that the observer's read leaves running is a side effect. A stdin/stdout node may set one for any input. */
+  readonly readsMaySetTimers?: boolean | undefined
 }
 
 /** Unwinds the program's stack after a resource cap ends the run. */

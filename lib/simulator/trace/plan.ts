@@ -1,5 +1,5 @@
 import type { Contract } from '../protocol/contract.ts'
-import type { Body } from '../protocol/message.ts'
+import { type Body, isRecord, type Json } from '../protocol/message.ts'
 import type { PartitionLinks } from './event.ts'
 import type { ReplicaSpec } from './replica-spec.ts'
 
@@ -64,6 +64,8 @@ export type Plan = {
   /** Continues past `until` while a client is waiting for a reply. */
   awaitsReplies?: boolean
   observe?: ObserverConfig
+  /** Replaces `observe` in a run that only clients read, and says how to interpret their reads. It doesn't affect the run. */
+  unobserved?: ObserverConfig
   chart?: ChartConfig
   /** Copied from the grader, if the plan observes state. */
   replicas?: ReplicaSpec
@@ -171,6 +173,11 @@ export type KeyObserverConfig = SetObserverConfig & {
 export function listReadRequests(config: ObserverConfig): Body[] {
   const { request } = config
   return 'keys' in config && !config.isSingle ? config.keys.map((key) => ({ ...request, key })) : [request]
+}
+
+/** What is observed of a stored value; see `KeyObserverConfig.part`. */
+export function selectPart(item: Json, part: string | undefined): Json {
+  return part !== undefined && isRecord(item) && Object.hasOwn(item, part) ? (item[part] as Json) : item
 }
 
 /** A time-series chart that replaces the cluster view. It doesn't affect the run. */

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
-import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
+import { replay } from '../../../lib/grading/grade/replay.ts'
 import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { readProgram } from '../../support/program-files.ts'
@@ -10,9 +9,8 @@ const harness = await setUpHarness()
 /** Grades the first run of one scenario. */
 async function gradeOn(task: string, scenario: string, source: string, name: string) {
   const options = await harness.createGradeOptions(task, source, name)
-  const runs = planRuns(options.grader, 1).filter(({ plan }) => plan.scenario === scenario)
-  expect(runs).not.toEqual([])
-  const { verdict, isDisturbed, checks } = (await gradeRuns(options, runs.slice(0, 1))).report
+  const { report } = await replay(options, { task, scenario, seed: 1001, shrunk: false })
+  const { verdict, isDisturbed, checks } = report
   const reasons = checks.flatMap(({ status, required, reason }) =>
     required && status === 'failed' ? reason : [],
   )
@@ -21,6 +19,7 @@ async function gradeOn(task: string, scenario: string, source: string, name: str
 
 const passed = { verdict: 'passed', reasons: [] }
 const unreadable = { verdict: 'violated', reasons: ['unreadable-state'] }
+const dependsOnReads = { verdict: 'violated', reasons: ['depends-on-reads'] }
 const disturbed = { verdict: 'inconclusive', isDisturbed: true, reasons: [] }
 
 describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, () => {
@@ -45,8 +44,25 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     expect(await gradeSet({ timer: '"deadline"' })).toEqual(passed)
   })
 
-  it.each(['"send"', '"send later"'])('fails if its read does %s', async (onRead) => {
-    expect(await gradeFlood({ onRead })).toEqual(unreadable)
+  it('fails if its read sends a message', async () => {
+    expect(await gradeFlood({ onRead: '"send"' })).toEqual(unreadable)
+  })
+
+  it("fails if its read's timer keeps sending", async () => {
+    expect((await gradeFlood({ onRead: '"send later"' })).verdict).toBe('violated')
+  })
+
+  it.each([
+    ['starts its ticker', { timer: '"none"', onRead: '"start ticker"' }, dependsOnReads],
+    ['enables its gossip', { onRead: '"enable gossip"' }, dependsOnReads],
+    ['shortens a long interval', { interval: 'time.Minute', onRead: '"start ticker"' }, dependsOnReads],
+    [
+      'shortens an interval that was short enough',
+      { interval: 'time.Second', onRead: '"start ticker"' },
+      passed,
+    ],
+  ])('whose first read %s', async (_, constants, expected) => {
+    expect(await gradeGo('1.5', 'one-way', constants)).toEqual(expected)
   })
 
   it('has no verdict if our reads postpone its gossip', async () => {
@@ -63,7 +79,7 @@ describe('a JavaScript node', () => {
   /** `onLine` runs for every message, including our reads. */
   function gradeJs(onLine: string) {
     const source = `
-      let id, peers, timer
+      let id, peers, timer, idle
       const elements = new Set()
       const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
       const gossip = () => peers.forEach((peer) => send(peer, { type: 'merge', elements: [...elements] }))
@@ -77,15 +93,31 @@ describe('a JavaScript node', () => {
     return gradeOn('4.1', 'fault-free', source, 'node.cjs')
   }
   const ticks = 'timer ??= setInterval(gossip, 200)'
+  const restarts = 'if (!timer) setInterval(() => {}, 50); timer ??= setTimeout(gossip, 100); timer.refresh()'
 
   it.each([
     ['cancels its timer', `${ticks}; clearTimeout(setTimeout(gossip, 100))`, passed],
-    ['leaves a new timer', `${ticks}; if (body.type === 'read') setTimeout(gossip, 100)`, unreadable],
+    ['leaves a new timer', `${ticks}; setTimeout(() => {}, 5)`, passed],
+    ['restarts a watchdog', `${ticks}; clearTimeout(idle); idle = setTimeout(() => {}, 50)`, passed],
+    ['sends a message', `${ticks}; if (body.type === 'read') gossip()`, unreadable],
+    ['starts its timer', `if (body.type === 'read') ${ticks}`, dependsOnReads],
     [
-      'restarts a timer that other events precede',
-      'if (!timer) setInterval(() => {}, 50); timer ??= setTimeout(gossip, 100); timer.refresh()',
-      disturbed,
+      'enables its gossip',
+      "if (body.type === 'read') idle = true; timer ??= setInterval(() => idle && gossip(), 200)",
+      dependsOnReads,
     ],
+    [
+      'empties the set, which also stops its gossip',
+      `timer ??= setInterval(() => elements.size > 0 && gossip(), 200)
+       if (body.type === 'read') queueMicrotask(() => elements.clear())`,
+      { verdict: 'violated', reasons: expect.arrayContaining(['value-disappeared']) },
+    ],
+    [
+      'restarts a timer, but which fails without our reads too',
+      `peers = peers.filter((peer) => peer !== 'n3'); ${restarts}`,
+      { verdict: 'violated', reasons: ['value-missing'] },
+    ],
+    ['restarts a timer that other events precede', restarts, disturbed],
   ])('whose read %s', async (_, onLine, expected) => {
     expect(await gradeJs(onLine)).toEqual(expected)
   })

@@ -34,6 +34,8 @@ var (
 	values    = []any{}
 	seen      = map[any]bool{}
 	lastRound time.Time
+	rounds    <-chan time.Time
+	wasRead   bool
 )
 
 func send(dest any, payload body) {
@@ -56,7 +58,7 @@ func learn(src string, candidates ...any) {
 }
 
 func gossip() {
-	if !gossips || time.Since(lastRound) < 200*time.Millisecond {
+	if !gossips || (onRead == "enable gossip" && !wasRead) || time.Since(lastRound) < 200*time.Millisecond {
 		return
 	}
 	lastRound = time.Now()
@@ -100,7 +102,12 @@ func afterRead() {
 		time.AfterFunc(5*time.Millisecond, push)
 	case "forget":
 		values = []any{}
+	case "start ticker":
+		if !wasRead {
+			rounds = time.Tick(300 * time.Millisecond)
+		}
 	}
+	wasRead = true
 }
 
 func main() {
@@ -117,7 +124,7 @@ func main() {
 	}()
 
 	ticks := make(chan time.Time)
-	var rounds <-chan time.Time = ticks
+	rounds = ticks
 	switch timer {
 	case "ticker":
 		rounds = time.Tick(interval)

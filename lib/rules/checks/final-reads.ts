@@ -1,0 +1,84 @@
+// The rule for a run without the observer, in which only the clients' reads show what the nodes have.
+
+import { groupBy } from '../../common/collections.ts'
+import { formatTime, formatValue } from '../../common/format.ts'
+import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
+import type { Json } from '../../simulator/protocol/message.ts'
+import { faultTimeFields, type ObserverConfig, selectPart } from '../../simulator/trace/plan.ts'
+import { containsValue, isAcknowledged, type Operation } from '../../simulator/trace/trace-index.ts'
+import { type Finding, fail, holds, skip } from './finding.ts'
+import type { Run } from './run.ts'
+import { step } from './steps.ts'
+
+/** Requires the live nodes' last reads to agree, if those came after the deadline for convergence. */
+export function checkFinalReadsAgree(run: Run): Finding {
+  const { observe, unobserved: config = observe, expects } = run.plan
+  const allReads = config ? run.requests(config.request.type) : []
+  const readAt = allReads.at(-1)?.invokedAt ?? 0
+  const reads = allReads.filter(
+    ({ invokedAt, node }) => invokedAt === readAt && run.index.liveNodes.has(node),
+  )
+  const updates = run
+    .requests()
+    .filter(({ request, invokedAt }) => request.type !== config?.request.type && invokedAt < readAt)
+  const withinMs = expects?.convergeWithinMs ?? (expects?.convergesByEnd ? 0 : Infinity)
+  const deadline = findQuietTime(run, updates) + withinMs
+  if (config === undefined || reads.length < 2 || readAt < deadline)
+    return skip('clients read no two nodes after the deadline')
+
+  for (const sameKey of groupBy(reads, ({ request }) => request.key).values()) {
+    const results = sameKey.map((read) => ({ read, items: listItems(config, read) }))
+    for (const { read: holder, items } of results)
+      for (const [id, item] of items) {
+        const other = results.find((result) => !result.items.has(id))?.read
+        if (other) return failDisagreement(run, config, { holder, other, item, updates })
+      }
+  }
+  return holds
+}
+
+/** When the last update had been answered, and the last fault had ended. */
+function findQuietTime({ plan }: Run, updates: Operation[]): number {
+  const faultTimes = plan.faults.flatMap((fault) =>
+    Object.entries(fault).flatMap(([field, at]) => (faultTimeFields.includes(field) ? Number(at) : [])),
+  )
+  const updateTimes = updates.map(({ invokedAt, reply }) => reply?.at ?? invokedAt)
+  return Math.max(plan.faultFreeAt ?? 0, ...faultTimes, ...updateTimes)
+}
+
+/** What a read returned, by canonical JSON: a set's values, a key's siblings, or a single value. */
+function listItems(config: ObserverConfig, { reply }: Operation): Map<string, Json> {
+  const stored = reply?.body[config.field]
+  if (stored === undefined) return new Map()
+  const { each = false, part } = 'keys' in config ? config : { each: true, part: undefined }
+  const items = (each && Array.isArray(stored) ? stored : [stored]).map((item) => selectPart(item, part))
+  return new Map(items.map((item) => [canonicalJson(item), item]))
+}
+
+type Disagreement = { holder: Operation; other: Operation; item: Json; updates: Operation[] }
+
+function failDisagreement(
+  run: Run,
+  config: ObserverConfig,
+  { holder, other, item, updates }: Disagreement,
+): Finding {
+  const { key } = holder.request
+  const label = key === undefined ? formatValue(item) : `${formatValue(key)} = ${formatValue(item)}`
+  const value = typeof item === 'string' || typeof item === 'number' ? item : undefined
+  const isAboutItem = ({ request }: Operation) =>
+    'keys' in config ? request.key === key : value !== undefined && containsValue(request, value)
+  const update = updates.filter(isAcknowledged).findLast(isAboutItem)
+  const heal = run.events('heal').at(-1)
+  return fail({
+    reason: 'final-reads-differ',
+    message:
+      `At ${formatTime(holder.invokedAt)}, ${holder.node}'s read returned ${label}, but ${other.node}'s didn't. ` +
+      "By then, they should agree. The workbench didn't read the nodes in this run.",
+    steps: [
+      update && step.requested(update),
+      heal && step.fault(heal),
+      step.replied(holder, value),
+      step.replied(other, value),
+    ],
+  })
+}
