@@ -40,6 +40,14 @@ export const disturbedByReads: FatalError = {
     'Use a timer that requests never restart, such as a ticker, or grade the program as real processes, with `--bin`.',
 }
 
+export const floodedByReads: FatalError = {
+  verdict: 'inconclusive',
+  isDisturbed: true,
+  fatalError:
+    'The workbench reads each node after every event, and those reads made your nodes send more messages than it can simulate. ' +
+    "So we couldn't tell whether the program is correct. Don't let a read set a timer that sends messages.",
+}
+
 export function explainBuildError(error: BuildError, file: string): FatalError {
   const { message, location, frame, isUnsupported, needsRuntime } = error
   return {

@@ -1,10 +1,11 @@
 // A stdin/stdout node gets the observer's reads as ordinary input. If any input restarts one of its timers, as with
 // `time.After` in a `select`, our reads can postpone its gossip forever. Go doesn't show its timers, so this takes an experiment.
 
-import { checkFinalReadsAgree } from '../../rules/checks/final-reads.ts'
+import { checkFinalReads } from '../../rules/checks/final-reads.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import { listReadRequests, type Plan } from '../../simulator/trace/plan.ts'
-import { evaluateCheck, type FailedCheck, isConvergenceRule } from './evaluate.ts'
+import { listReadRequests, type Plan, type PlannedOperation } from '../../simulator/trace/plan.ts'
+import { containsValue } from '../../simulator/trace/trace-index.ts'
+import { evaluateCheck, type FailedCheck, type FailingRun, isConvergenceRule } from './evaluate.ts'
 import { type ProgramUnderTest, runAndCheck } from './run-and-check.ts'
 import { removeObserver } from './unobserved-runs.ts'
 
@@ -15,23 +16,47 @@ const watchMs = 5000
 /** Go fires a timer up to 1 ms early or late. */
 const timerErrorMs = 2
 
+/** Higher than the number of any plan's clients. */
+const firstExtraClient = 1_000_000
+
 type Rerun = (plan: Plan) => Promise<Run>
 
 /** Whether a read restarts one of the program's timers, and the failure goes away without the observer's reads. */
 export async function isDisturbedByReads(subject: ProgramUnderTest, failure: FailedCheck): Promise<boolean> {
   const { plan } = failure.failingRun.run
-  if (plan.observe === undefined || needsObserver(failure)) return false
+  const lateReads = planLateReads(failure.failingRun)
+  if (plan.observe === undefined || (lateReads.length === 0 && needsObserver(failure))) return false
   const rerun: Rerun = async (other) =>
     (await runAndCheck({ ...subject, grader: { ...subject.grader, checks: [] } }, other)).run
   // This comes first, because reads also draw from Go's RNG, so any failure may go away by luck.
   if (!(await readsRestartTimer(plan, subject.grader.writeType, rerun))) return false
-  const unobserved = await rerun(removeObserver(plan))
-  return unobserved.trace.end.kind === 'finished' && evaluateCheck(failure.check, unobserved).kind === 'holds'
+  const unobserved = await rerun(removeObserver({ ...plan, operations: [...plan.operations, ...lateReads] }))
+  if (unobserved.trace.end.kind !== 'finished') return false
+  if (lateReads.length === 0) return evaluateCheck(failure.check, unobserved).kind === 'holds'
+  const { value = '' } = failure.failingRun.finding
+  return unobserved
+    .requests()
+    .filter(({ client }) => lateReads.some((read) => read.client === client))
+    .every(({ reply }) => containsValue(reply?.body[plan.observe?.field ?? ''], value))
+}
+
+/** If a set's value was only late, the last reads would have it. So clients read the nodes that lacked it, when it was due. */
+function planLateReads({ run, finding: { value, at, nodes = [] } }: FailingRun): PlannedOperation[] {
+  const { observe } = run.plan
+  if (observe === undefined || 'keys' in observe || value === undefined) return []
+  const isLate = (node: string) => (run.replicas.learned(value).get(node)?.at ?? 0) > at
+  if (!nodes.every(isLate)) return []
+  return nodes.map((node, index) => ({
+    at,
+    client: `c${firstExtraClient + index}`,
+    node,
+    body: observe.request,
+  }))
 }
 
 /** Whether only the observer saw the failure. An unobserved run would then hide it, whatever its cause. */
 function needsObserver({ check, failingRun: { run, finding } }: FailedCheck): boolean {
-  if (isConvergenceRule(check)) return checkFinalReadsAgree(run).kind !== 'fails'
+  if (isConvergenceRule(check)) return checkFinalReads(run).kind !== 'fails'
   const observations = ['learn', 'forget', 'repeat', 'restamp', 'unreadable']
   return finding.steps.some(({ kind }) => observations.includes(kind))
 }
@@ -78,4 +103,19 @@ function findFirstSends({ index }: Run): Map<string, number> {
     if (event.at > writeAt + timerErrorMs && !firstAt.has(event.body.type))
       firstAt.set(event.body.type, event.at)
   return firstAt
+}
+
+/** Whether a run reached a limit on traffic only because of the observer's reads, as when a read sets a timer that sends. */
+export async function isFloodedByReads(
+  subject: ProgramUnderTest,
+  { plan, index, trace }: Run,
+): Promise<boolean> {
+  if (plan.observe === undefined || trace.end.kind !== 'capped') return false
+  const { run } = await runAndCheck(
+    { ...subject, grader: { ...subject.grader, checks: [] } },
+    removeObserver(plan),
+  )
+  return (
+    run.trace.end.kind === 'finished' && run.index.serverMessages.length < index.serverMessages.length / 2
+  )
 }

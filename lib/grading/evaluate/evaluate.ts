@@ -8,7 +8,7 @@ import { runIdForPlan } from '../../report/run-id.ts'
 import { addContextSteps } from '../../rules/checks/context-steps.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import { addErrorSteps } from '../../rules/checks/error-steps.ts'
-import { checkFinalReadsAgree } from '../../rules/checks/final-reads.ts'
+import { checkFinalReads } from '../../rules/checks/final-reads.ts'
 import { type Finding, fail, skip, type Violation } from '../../rules/checks/finding.ts'
 import { explainStorm } from '../../rules/checks/network/storm-loop.ts'
 import { afterMalformedReply } from '../../rules/checks/requests/replies.ts'
@@ -77,7 +77,7 @@ function judgeRun(check: Check, run: Run): Finding {
 export function evaluateCheck(check: Check, run: Run): Finding {
   try {
     const finding =
-      run.plan.unobserved && isConvergenceRule(check) ? checkFinalReadsAgree(run) : check.evaluate(run)
+      run.plan.unobserved && isConvergenceRule(check) ? checkFinalReads(run) : check.evaluate(run)
     if (finding.kind !== 'fails') return finding
     const violation = addErrorSteps(run, finding)
     return run.plan.shrunkFrom ? addContextSteps(run, violation) : violation

@@ -1,7 +1,7 @@
 // A stdin/stdout node gets the observer's reads as ordinary input, and may set timers for them. So it could converge only
 // because it's being read. Nothing in an observed run shows that, so a few runs are repeated without the observer.
 
-import { checkFinalReadsAgree } from '../../rules/checks/final-reads.ts'
+import { checkFinalReads } from '../../rules/checks/final-reads.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { FailingRun } from './evaluate.ts'
@@ -13,7 +13,7 @@ const maxRuns = 8
 const maxNodes = 5
 
 /** The same plan, with only the clients' requests. */
-export function removeObserver({ observe, replicas: _replicas, ...plan }: Plan): Plan {
+export function removeObserver({ observe, ...plan }: Plan): Plan {
   return { ...plan, ...(observe && { unobserved: observe }) }
 }
 
@@ -43,7 +43,7 @@ function canTellWithoutObserver(run: Run): boolean {
   const { nodes, operations } = run.plan
   if (nodes.length > maxNodes || run.events('crash').length > 0) return false
   if (operations.some(({ copies, appends }) => copies || appends)) return false
-  return checkFinalReadsAgree(run).kind === 'holds'
+  return checkFinalReads(run).kind === 'holds'
 }
 
 const seeds = 8
@@ -64,7 +64,7 @@ export async function compareWithObserved(
   async function countFailures(variant: Plan): Promise<number> {
     const plans = Array.from({ length: seeds }, (_, index) => ({ ...variant, seed: plan.seed + index }))
     const evaluations = await runAndCheckAll({ ...subject, grader: { ...subject.grader, checks: [] } }, plans)
-    return evaluations.filter((evaluation) => checkFinalReadsAgree(evaluation.run).kind === 'fails').length
+    return evaluations.filter((evaluation) => checkFinalReads(evaluation.run).kind === 'fails').length
   }
   const without = await countFailures(run.plan)
   const withReads = await countFailures({ ...plan, observe: unobserved })

@@ -3,11 +3,12 @@ import {
   explainBuildError,
   explainExit,
   type FatalError,
+  floodedByReads,
 } from '../../report/fatal-error.ts'
 import type { EarlyVerdict } from '../../report/grade-event.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
-import { isDisturbedByReads } from '../evaluate/disturbed-run.ts'
+import { isDisturbedByReads, isFloodedByReads } from '../evaluate/disturbed-run.ts'
 import { type Selection, selectFailure } from '../evaluate/select-failure.ts'
 import { createTally, type Tally } from '../evaluate/tally.ts'
 import type { GradingJob } from './job.ts'
@@ -25,7 +26,8 @@ export type Judgment = Selection &
 export async function decideVerdict(job: GradingJob, tally: Tally): Promise<Judgment> {
   const { task, bundled, onEvent } = job
   const failure = selectFailure(tally)
-  if (await mayBeOurDoing(job, { tally, failure })) return withholdVerdict(job)
+  const disturbance = await findDisturbance(job, { tally, failure })
+  if (disturbance) return withholdVerdict(job, disturbance)
   const checks = listCheckResults({ tally, failure }, task.number)
   const isViolated = checks.some(({ status, required }) => status === 'failed' && required)
   const endedRun = tally.fatalRun ?? (isViolated ? undefined : tally.stoppedRun)
@@ -49,23 +51,28 @@ export async function decideVerdict(job: GradingJob, tally: Tally): Promise<Judg
   return { tally, failure, verdict, fatalError }
 }
 
-/** An error is the program's own, whenever its timers fire. */
-async function mayBeOurDoing(job: GradingJob, { tally, failure }: Selection): Promise<boolean> {
+/** Says how the observer's reads caused the failure, if they did. An error is the program's own, whenever its timers fire. */
+async function findDisturbance(
+  job: GradingJob,
+  { tally, failure }: Selection,
+): Promise<FatalError | undefined> {
   const { bundled, execution } = job
-  if (bundled.kind !== 'built' || !execution.usesStdio || !execution.isRepeatable) return false
-  if (failure === undefined || tally.fatalRun) return false
-  return isDisturbedByReads({ ...job, program: bundled.bundle }, failure)
+  if (bundled.kind !== 'built' || !execution.usesStdio || !execution.isRepeatable || tally.fatalRun)
+    return undefined
+  const subject = { ...job, program: bundled.bundle }
+  if (failure) return (await isDisturbedByReads(subject, failure)) ? disturbedByReads : undefined
+  return tally.stoppedRun && (await isFloodedByReads(subject, tally.stoppedRun)) ? floodedByReads : undefined
 }
 
 /** Discards the runs, because any of them may have been disturbed. */
-function withholdVerdict({ grader, runs, onEvent }: GradingJob): Judgment {
+function withholdVerdict({ grader, runs, onEvent }: GradingJob, fatalError: FatalError): Judgment {
   const verdict: EarlyVerdict = { verdict: 'inconclusive' }
   onEvent({ kind: 'verdict', ...verdict })
   return {
     tally: { ...createTally(grader, runs), standing: 'inconclusive' },
     failure: undefined,
     verdict,
-    fatalError: disturbedByReads,
+    fatalError,
   }
 }
 

@@ -6,12 +6,14 @@ import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
 import { faultTimeFields, type ObserverConfig, selectPart } from '../../simulator/trace/plan.ts'
 import { containsValue, isAcknowledged, type Operation } from '../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds, skip } from './finding.ts'
+import { type Finding, fail, failRequest, holds, skip } from './finding.ts'
 import type { Run } from './run.ts'
 import { step } from './steps.ts'
+import { sumDeltas } from './store/counter.ts'
+import { findUnremovedWrites } from './values/set-workload.ts'
 
-/** Requires the live nodes' last reads to agree, if those came after the deadline for convergence. */
-export function checkFinalReadsAgree(run: Run): Finding {
+/** Requires the live nodes' last reads to agree, and to have the acknowledged writes, if those came after the deadline for convergence. */
+export function checkFinalReads(run: Run): Finding {
   const { observe, unobserved: config = observe, expects } = run.plan
   const allReads = config ? run.requests(config.request.type) : []
   const readAt = allReads.at(-1)?.invokedAt ?? 0
@@ -34,8 +36,38 @@ export function checkFinalReadsAgree(run: Run): Finding {
         if (other) return failDisagreement(run, config, { holder, other, item, updates })
       }
   }
+  return checkAckedWrites(run, config, reads, updates.filter(isAcknowledged))
+}
+
+/** Nodes also agree if all of them have lost a write. Which write wins a key, or a race with a remove, is left open. */
+function checkAckedWrites(run: Run, config: ObserverConfig, reads: Operation[], acked: Operation[]): Finding {
+  const { replicas } = run.plan
+  const workload = replicas && 'workload' in replicas ? replicas.workload : undefined
+  const added = [...(workload ? findUnremovedWrites(run, workload) : [])]
+  for (const read of reads) {
+    const items = listItems(config, read)
+    const failRead = (write: Operation | undefined, problem: string) =>
+      failRequest(read, {
+        reason: 'final-read-lacks-write',
+        message: `At ${formatTime(read.invokedAt)}, ${read.node}'s read ${problem}. ${unobservedNote}`,
+        steps: [write && step.requested(write)],
+      })
+    for (const [value, writes] of added) {
+      const write = writes.find((other) => acked.includes(other))
+      if (write && !items.has(canonicalJson(value)))
+        return failRead(write, `didn't return ${formatValue(value)}`)
+    }
+    const { key } = read.request
+    const write = acked.findLast(({ request }) => key !== undefined && request.key === key)
+    if (write && items.size === 0) return failRead(write, `returned no value for ${formatValue(key)}`)
+    const total = replicas?.kind === 'counter' ? sumDeltas(run.requests('add')) : undefined
+    if (total !== undefined && !items.has(canonicalJson(total)))
+      return failRead(acked.at(-1), `didn't return the total of the adds, ${total}`)
+  }
   return holds
 }
+
+const unobservedNote = "The workbench didn't read the nodes in this run."
 
 /** When the last update had been answered, and the last fault had ended. */
 function findQuietTime({ plan }: Run, updates: Operation[]): number {
@@ -73,7 +105,7 @@ function failDisagreement(
     reason: 'final-reads-differ',
     message:
       `At ${formatTime(holder.invokedAt)}, ${holder.node}'s read returned ${label}, but ${other.node}'s didn't. ` +
-      "By then, they should agree. The workbench didn't read the nodes in this run.",
+      `By then, they should agree. ${unobservedNote}`,
     steps: [
       update && step.requested(update),
       heal && step.fault(heal),

@@ -27,10 +27,10 @@ export type SimContext = {
 }
 
 /**
- * Every timer is followed by a read, so a read that leaves a timer would start an endless chain. It's cut after this many
- * timers in a row that reads set, and that sent nothing.
+ * Every timer is followed by a read. If each read leaves a new timer, such as a deadline that is never canceled, each event
+ * would start an endless chain. So a read's timer is followed by no read while the node has this many others.
  */
-const maxIdleReads = 2
+const maxTimersLeftByReads = 4
 
 /** A simulated node. Each restart creates a new incarnation with a fresh program instance. */
 export class SimNode {
@@ -43,10 +43,11 @@ export class SimNode {
   #incarnation = 0
   #clockOffset: number
   #timersStartAt: Micros = 0
-  /** Each pending timer has the event that set it, and the value of `#idleReads` for when it fires. */
-  readonly #timers = new Map<number, { cause: EventCause | undefined; idleReads: number }>()
-  /** How many timers in a row, each set by a read, led to the current event. */
-  #idleReads = 0
+  /** Maps each pending timer to the event that set it. */
+  readonly #timers = new Map<number, EventCause | undefined>()
+  /** The pending timers that the observer's reads set. */
+  readonly #timersLeftByReads = new Set<number>()
+  #skipsNextRead = false
   /** The first side effect that the program attempted during an observation. */
   #sideEffect: string | undefined
   #isObserving = false
@@ -77,7 +78,6 @@ export class SimNode {
 
   start(): void {
     this.#incarnation++
-    this.#idleReads = 0
     const { observe, seed, rngIds } = this.#context.plan
     this.#observer = observe === undefined ? undefined : new StateObserver(this.#extendedConfig ?? observe)
     const random = createRng(seed, `node ${rngIds?.[this.id] ?? this.id} life ${this.#incarnation}`)
@@ -90,6 +90,7 @@ export class SimNode {
     this.#instance?.applyFault?.('crash')
     this.#instance = undefined
     this.#timers.clear()
+    this.#timersLeftByReads.clear()
     const deferred = this.#deferred ?? []
     this.#deferred = undefined
     for (const { onCrash } of deferred) onCrash()
@@ -126,7 +127,6 @@ export class SimNode {
     // Validating the plan's own topology once per node would take quadratic time.
     const needsValidation = isRequest && !(isLargeCluster(plan) && isStartupTopology(message))
     const violation = needsValidation ? findContractViolation(plan.contract, message.body) : undefined
-    this.#idleReads = 0
     this.#instance?.receive(message, violation)
   }
 
@@ -136,11 +136,12 @@ export class SimNode {
 
   /** The ID of the event that set the timer, if the trace has that event. */
   findTimerCause(timer: number): number | undefined {
-    return this.#timers.get(timer)?.cause?.recordedId
+    return this.#timers.get(timer)?.recordedId
   }
 
   fireTimer(timer: number): void {
-    this.#idleReads = this.#timers.get(timer)?.idleReads ?? 0
+    this.#skipsNextRead =
+      this.#timersLeftByReads.delete(timer) && this.#timersLeftByReads.size >= maxTimersLeftByReads
     this.#timers.delete(timer)
     this.#instance?.fireTimer(timer)
   }
@@ -155,8 +156,9 @@ export class SimNode {
 
   /** Reads the node's state through its own handlers, and returns the changes. Meanwhile, it can't send or log. */
   observe(): ReturnType<StateObserver['observe']> {
-    if (this.#instance === undefined || this.#observer === undefined || this.#idleReads >= maxIdleReads)
-      return []
+    const isSkipped = this.#skipsNextRead
+    this.#skipsNextRead = false
+    if (this.#instance === undefined || this.#observer === undefined || isSkipped) return []
     this.#isObserving = true
     this.#sideEffect = undefined
     const observations = this.#observer.observe(this.#instance, () => this.#endRead())
@@ -170,13 +172,16 @@ export class SimNode {
     const timers = [...this.#timersOfRead]
     this.#timersOfRead.clear()
     if (!this.#context.program.readsMaySetTimers) return this.#sideEffect ?? 'set a timer'
-    for (const [timer, ms] of timers) this.#startTimer(timer, ms, this.#idleReads + 1)
+    for (const [timer, ms] of timers) {
+      this.#timersLeftByReads.add(timer)
+      this.#startTimer(timer, ms)
+    }
     return this.#sideEffect
   }
 
-  #startTimer(timer: number, ms: number, idleReads = 0): void {
+  #startTimer(timer: number, ms: number): void {
     const now = this.#context.now()
-    this.#timers.set(timer, { cause: this.cause, idleReads })
+    this.#timers.set(timer, this.cause)
     // A delay of 0 only yields, as `setImmediate` does, so it doesn't wait for the node's start.
     const at = ms === 0 ? now + toMicros(1) : Math.max(now, this.#timersStartAt) + Math.max(1, toMicros(ms))
     this.#context.onTimerSet(this, timer, this.#incarnation, at)
@@ -210,7 +215,6 @@ export class SimNode {
         if (hasRestarted) return
         if (typeof dest !== 'string' || dest.length > maxIdLength)
           throw new Error(describeInvalidDestination(dest, context.plan))
-        this.#idleReads = 0
         setMessageIds(body, msgId, inReplyTo)
         context.onSend(this, dest, body, size)
       },
@@ -221,6 +225,7 @@ export class SimNode {
       },
       clearTimer: (timer) => {
         this.#timersOfRead.delete(timer)
+        this.#timersLeftByReads.delete(timer)
         this.#timers.delete(timer)
       },
       now: clock,

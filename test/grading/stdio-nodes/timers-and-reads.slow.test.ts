@@ -80,12 +80,13 @@ describe('a JavaScript node', () => {
   function gradeJs(onLine: string) {
     const source = `
       let id, peers, timer, idle
-      const elements = new Set()
+      const elements = new Set(), queue = new Set()
       const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
       const gossip = () => peers.forEach((peer) => send(peer, { type: 'merge', elements: [...elements] }))
       require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
         const { src, body } = JSON.parse(line)
         if (body.type === 'init') [id, peers] = [body.node_id, body.node_ids.filter((peer) => peer !== body.node_id)]
+        const before = new Set(elements)
         for (const element of [body.element ?? [], body.elements ?? []].flat()) elements.add(element)
         ${onLine}
         if (body.msg_id !== undefined) send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, elements: [...elements] })
@@ -99,6 +100,27 @@ describe('a JavaScript node', () => {
     ['cancels its timer', `${ticks}; clearTimeout(setTimeout(gossip, 100))`, passed],
     ['leaves a new timer', `${ticks}; setTimeout(() => {}, 5)`, passed],
     ['restarts a watchdog', `${ticks}; clearTimeout(idle); idle = setTimeout(() => {}, 50)`, passed],
+    [
+      'restarts a timer that applies one queued element at a time',
+      `${ticks}
+       if (src.startsWith('n')) for (const element of body.elements) if (!before.has(element)) elements.delete(element), queue.add(element)
+       clearTimeout(idle)
+       idle = setTimeout(() => [...queue].slice(0, 1).forEach((element) => queue.delete(element) && elements.add(element)), 5)`,
+      passed,
+    ],
+    [
+      'keeps every node from forgetting its set',
+      `${ticks}; if (src.startsWith('c')) clearTimeout(idle), (idle = setTimeout(() => elements.clear() || clearInterval(timer), 3000))`,
+      dependsOnReads,
+    ],
+    [
+      'postpones its gossip until after the deadline',
+      `timer ??= setInterval(gossip, 100)
+       const stopsAt = Date.now() + 5600
+       idle ??= setInterval(() => Date.now() > stopsAt && clearInterval(idle), 50)
+       if (body.type === 'read') timer.refresh()`,
+      disturbed,
+    ],
     ['sends a message', `${ticks}; if (body.type === 'read') gossip()`, unreadable],
     ['starts its timer', `if (body.type === 'read') ${ticks}`, dependsOnReads],
     [

@@ -3,7 +3,7 @@ import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import { hasFailed } from '../../../lib/grading/evaluate/evaluate.ts'
 import { runAndCheckAll } from '../../../lib/grading/evaluate/run-and-check.ts'
 import { planUnobservedRuns } from '../../../lib/grading/evaluate/unobserved-runs.ts'
-import { checkFinalReadsAgree } from '../../../lib/rules/checks/final-reads.ts'
+import { checkFinalReads } from '../../../lib/rules/checks/final-reads.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { bundleOrThrow, loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
 
@@ -26,7 +26,7 @@ it.each([
 
   const evaluations = await runAndCheckAll(subject, [...unobserved, ...disconnected])
 
-  expect(evaluations.map(({ run }) => checkFinalReadsAgree(run).kind)).toEqual(['holds', 'fails'])
+  expect(evaluations.map(({ run }) => checkFinalReads(run).kind)).toEqual(['holds', 'fails'])
   expect(evaluations.map(hasFailed)).toEqual([false, true])
   expect(evaluations.flatMap(({ run }) => run.events('learn'))).toEqual([])
 })
