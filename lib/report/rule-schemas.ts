@@ -39,6 +39,7 @@ export const step = schemaFor<Step>()(
     value: value.optional(),
     isCause: z.literal(true).optional(),
     isDecisive: z.literal(true).optional(),
+    showsCode: z.literal(true).optional(),
     isContext: z.literal(true).optional(),
     standsFor: standsFor.optional(),
     comparison: comparison.optional(),

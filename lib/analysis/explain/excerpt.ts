@@ -5,6 +5,7 @@ import type { CodeLine, RecordedCall } from '../../runtime/program/code-recordin
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { listEmptyLoops } from './empty-loops.ts'
+import type { ExchangeCalls } from './related-call.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
 import { editsSubject, removesSubject, type Subject } from './subject.ts'
 import { findThrowSite } from './throw-site.ts'
@@ -14,18 +15,24 @@ const maxNotesPerLine = 4
 /** Bounds the size of a saved report. Only generated code has longer functions. */
 const maxFunctionLines = 300
 
-/** Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. */
+/**
+ * Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. The exception
+ * is the handler of an exchange's request, which has other values on each node.
+ */
 export function buildExcerpts(
-  shown: RecordedCall[],
+  paired: RecordedCall[],
   failing: RecordedCall | undefined,
   subject: Subject,
   calls: CallIndex,
+  { handlers, others }: ExchangeCalls = { handlers: [], others: [] },
 ): CallExcerpt[] {
-  const blamed = failing && shown.includes(failing) ? listBlamedLines(failing, subject, calls) : []
+  const blamed = failing && paired.includes(failing) ? listBlamedLines(failing, subject, calls) : []
   const seen = new Set<string>()
-  return shown.flatMap((call) => {
+  return [...new Set([...paired.slice(0, 1), ...handlers, ...others, ...paired])].flatMap((call) => {
     const excerpt = buildExcerpt(call, blamed, subject, calls)
-    const functions = excerpt?.functions.filter((code) => !seen.has(identify(code))) ?? []
+    const handler =
+      handlers.includes(call) && excerpt?.functions.find(({ lines }) => lines.some(({ hasRun }) => hasRun))
+    const functions = excerpt?.functions.filter((code) => code === handler || !seen.has(identify(code))) ?? []
     for (const code of functions) seen.add(identify(code))
     return excerpt && functions.length > 0 ? { ...excerpt, functions } : []
   })

@@ -7,6 +7,7 @@ import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { RecordedCall, RecordedCode, RecordingLimit } from '../../runtime/program/code-recording.ts'
+import { toMicros } from '../../simulator/cluster/event-queue.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { CallIndex } from './calls.ts'
@@ -14,7 +15,7 @@ import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
 import { buildExcerpts } from './excerpt.ts'
 import { buildPicture } from './pictures.ts'
-import { findRemoval, pairCall } from './related-call.ts'
+import { findRemoval, listExchangeCalls, pairCall } from './related-call.ts'
 import { selectCalls } from './select-calls.ts'
 import { findMessageSlip } from './stray-messages.ts'
 import { editsPeer, editsSubject, findSubject, removesSubject, type Subject } from './subject.ts'
@@ -123,7 +124,7 @@ function addCode(
     if (calls.isIdleTimer(failing)) addEvent(calls.findInputs(failing)[0]?.call)
   }
   addEvent(findTimeout(entries, subject, calls))
-  insertPendingTimer(entries, subject, calls)
+  insertPendingTimer(entries, cited, subject, calls)
 
   const described = entries.map((entry): Entry => {
     const { own, shown, event } = entry
@@ -134,8 +135,10 @@ function addCode(
       entry
     const changes =
       own && isFirst && !event.comparison ? listVariableChanges(own, failing, subject, calls) : []
-    const excerpts = shown && buildExcerpts(pairCall(shown, cited, subject, calls), failing, subject, calls)
-    return { ...entry, event: { ...event, changes, calls: excerpts?.length ? excerpts : undefined } }
+    const paired = shown ? pairCall(shown, cited, subject, calls) : []
+    const others = shown && shown === failing ? listExchangeCalls(shown, subject, calls) : undefined
+    const excerpts = buildExcerpts(paired, failing, subject, calls, others)
+    return { ...entry, event: { ...event, changes, calls: excerpts.length > 0 ? excerpts : undefined } }
   })
   const blamed = described.find(({ isCause }) => isCause)
   if (failing === undefined || blamed?.own === failing) return { entries: described, opening: blamed }
@@ -159,11 +162,18 @@ function insertCall(entries: Entry[], call: RecordedCall, subject: Subject, call
  * A node that failed to act may have been waiting for a timer that wasn't due until after the deadline. The trace has no
  * event for setting a timer, so a check can't cite it.
  */
-function insertPendingTimer(entries: Entry[], { cause, failsAt }: Subject, calls: CallIndex): void {
+function insertPendingTimer(
+  entries: Entry[],
+  cited: RecordedCall[],
+  { cause, failsAt }: Subject,
+  calls: CallIndex,
+): void {
   if (cause?.kind !== 'missing' || cause.node === undefined) return
-  const timer = calls.timersOf(cause.node).findLast(({ setBy, delayMs, canceled }) => {
+  const timer = calls.timersOf(cause.node).findLast(({ setBy, delayMs, canceled, firings }) => {
     const endsAt = Math.min(setBy.at + delayMs, canceled?.call.at ?? Infinity)
-    return setBy.at < failsAt && failsAt < endsAt && entries.some(({ own }) => own === setBy)
+    // A late value's wait may end before the deadline.
+    const endedWait = toMicros(endsAt) === toMicros(cause.at) && !firings.some((call) => cited.includes(call))
+    return setBy.at < failsAt && (failsAt < endsAt || endedWait) && entries.some(({ own }) => own === setBy)
   })
   if (timer === undefined) return
   const { setBy, delayMs, line } = timer

@@ -1,6 +1,6 @@
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { isClient, isHeader } from '../../simulator/protocol/message.ts'
-import { startupLabel } from '../../simulator/trace/event.ts'
+import { startupLabel, type TraceEvent } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { editsOtherLink, findDiscardedReply, removesSubject, type Subject } from './subject.ts'
 import { findThrowSite } from './throw-site.ts'
@@ -27,6 +27,35 @@ export function pairCall(
   return readsRelated || (!mustLead && yieldsToLearner(call, related, calls))
     ? [related, call]
     : [call, related]
+}
+
+/** The code of a failure that has an exchange in each direction: the two requests' handlers, and the calls around them. */
+export type ExchangeCalls = { handlers: RecordedCall[]; others: RecordedCall[] }
+
+export function listExchangeCalls(
+  failing: RecordedCall,
+  { steps }: Subject,
+  calls: CallIndex,
+): ExchangeCalls {
+  const { run } = calls
+  const messages = steps.flatMap(({ showsCode, eventId = -1 }) => {
+    const event = run.trace.events[eventId]
+    return showsCode && event && 'message' in event ? (run.index.sent[event.message] ?? []) : []
+  })
+  const requests = messages.filter(
+    (message) => !message.isReply && !messages.some((other) => other === run.triggerOf(message).message),
+  )
+  // A function appears only once, so it has the values of the node that called `failing`.
+  const sender = messages.length > 0 ? calls.messageOf(failing) : undefined
+  const toCalls = (events: (TraceEvent | undefined)[]) => events.flatMap((event) => calls.callOf(event) ?? [])
+  return {
+    handlers: toCalls(requests.map(({ deliveries }) => deliveries[0])),
+    others: toCalls([
+      sender,
+      ...requests.map(({ event }) => event),
+      ...messages.map(({ deliveries }) => deliveries[0]),
+    ]),
+  }
 }
 
 /** Whether only `related` has the learner's code. A function that both ran would lose the values of `call`. */

@@ -20,6 +20,7 @@ export {
   checkConvergenceDeadline,
 } from '../../rules/checks/values/convergence-deadline.ts'
 export { customEncodingNote, usesCustomEncoding } from '../../rules/checks/values/encoded-values.ts'
+export { explainByExchanges } from '../../rules/checks/values/exchanges.ts'
 export { checkMergeLaws, type MergeLawsSpec } from '../../rules/checks/values/merge-laws.ts'
 export {
   describeArrival,

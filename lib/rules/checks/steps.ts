@@ -33,6 +33,8 @@ export type Step = {
   isCause?: true
   /** Marks a step that the cause makes no sense without, such as the other side of a comparison. A short view keeps it. */
   isDecisive?: true
+  /** Marks a message whose code is shown with the cause's, because the run doesn't show which of them has the bug. */
+  showsCode?: true
   /** Set if the check didn't cite this step; see `addContextSteps` and `addErrorSteps`. */
   isContext?: true
   /** The requests or faults that this step accounts for, if its event doesn't make that plain. */

@@ -3,6 +3,7 @@ import { convergeWithinMs, type ReplySchemas } from '#scenarios'
 import {
   customEncodingNote,
   describeReorderedRemoval,
+  explainByExchanges,
   explainReappearance,
   findRemovals,
   findReorderedRemoval,
@@ -175,6 +176,11 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
     return [notRemoved, step.note(deadline, customEncodingNote)]
   const reordered = findReorderedRemoval(run, value, removal, node)
   if (reordered) return describeReorderedRemoval(node, value, reordered)
+  const since = removal.sent.deliveries[0]
+  const exchanges = since
+    ? explainByExchanges(run, { from: removal.node, to: node, since, until: deadline })
+    : []
+  if (exchanges.length > 0) return exchanges
   const mentions = received.filter(({ event }) => containsValue(event.body, value))
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
   if (lastMention?.deliveries[0])

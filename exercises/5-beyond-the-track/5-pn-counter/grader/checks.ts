@@ -10,6 +10,7 @@ import {
   subjects,
   sum,
 } from '#checks'
+import { explainByExchanges } from '#sets'
 import { getDelta, getStoreHistory, sumDeltas } from '#stores'
 import { getBodyBytes, getContentKey, type Operation, type SentMessage, withoutIds } from '#trace'
 
@@ -98,6 +99,12 @@ function* keepsTotal(run: Run, deadline: number, endsAt: number) {
     const at = Math.max(deadline, change.at)
     const sent = run.messages({ to: node }).filter(({ event }) => event.at > change.at && event.at < at)
     const lastMessage = sent.findLast(hasPayload)
+    const since = adds.findLast((add) => add.node !== node)?.sent.deliveries[0]
+    // A later change from a peer is a wrong merge, and not a missed count.
+    const hasMissedAdd = since && (change.trigger.kind !== 'node' || change.event.id < since.id)
+    const exchanges = hasMissedAdd
+      ? explainByExchanges(run, { from: since.dest, to: node, since, until: at })
+      : []
     const addsClause = adds.length === 1 ? 'the only add was' : `the adds (${listDeltas(adds)}) sum to`
     yield fail({
       reason: 'wrong-total',
@@ -112,7 +119,7 @@ function* keepsTotal(run: Run, deadline: number, endsAt: number) {
           .filter((fault) => fault.at < endsAt)
           .slice(-2)
           .map(step.fault),
-        lastMessage && step.sent(lastMessage),
+        ...(exchanges.length > 0 ? exchanges : [lastMessage && step.sent(lastMessage)]),
         step.missing(at, `${node}'s value should have been ${total} by now.`, { node }),
       ],
     })

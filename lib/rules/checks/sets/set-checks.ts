@@ -7,6 +7,7 @@ import { findSettledIntervals } from '../settled-intervals.ts'
 import type { StateRow } from '../state-comparison.ts'
 import { type Step, step } from '../steps.ts'
 import { getHappensBefore } from '../values/causal-paths.ts'
+import { explainByExchanges } from '../values/exchanges.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
 import { checkReads } from '../values/reads.ts'
 import { type ElementHistory, findElementHistories, hadElement } from './element-histories.ts'
@@ -146,7 +147,10 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
   }
   const isUndelivered = !deviation && !lastChange && updates.every(({ kind }) => kind === 'add')
   if (isUndelivered && firstUpdate !== undefined)
-    return fail({ ...failure, steps: explainMissingValue(run, value, [node], firstUpdate.operation) })
+    return fail({
+      ...failure,
+      steps: explainMissingValue(run, value, [node], firstUpdate.operation, deadline),
+    })
   const faults = run.events('partition', 'heal').filter(({ at }) => at <= deadline)
   const state = outcome === 'absent' ? 'still had' : "didn't have"
   return fail({
@@ -155,13 +159,25 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
       ...faults.map(step.fault),
       ...describeUpdates(element),
       ...(deviation ? describeSetDeviation(run, element, deviation) : describeChange(run, lastChange)),
-      !deviation &&
-        outcome === 'absent' &&
-        (describeLastChance(run, divergence, node, deadline) ??
-          describeUnsentRemoval(run, element, node, deadline)),
+      ...(!deviation && outcome === 'absent' ? explainMissedRemoval(run, divergence, node, deadline) : []),
       step.missing(deadline, `${node} ${state} ${label}.`, { node, value }),
     ],
   })
+}
+
+function explainMissedRemoval(run: Run, divergence: Divergence, node: string, deadline: number) {
+  const { element, others } = divergence
+  const removals = element.changes.filter(
+    (change) => change.kind === 'forget' && others.includes(change.node) && change.at <= deadline,
+  )
+  for (const since of removals.toReversed()) {
+    const steps = explainByExchanges(run, { from: since.node, to: node, since, until: deadline })
+    if (steps.length > 0) return steps
+  }
+  return [
+    describeLastChance(run, divergence, node, deadline) ??
+      describeUnsentRemoval(run, element, node, deadline),
+  ]
 }
 
 /** The last message that `node` got from a peer that had already dropped the element. It either lacked the removal, or was ignored. */

@@ -55,7 +55,7 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
     nodes,
     actual: { nodes, affectedValues: overdue.length },
     steps: isMissing
-      ? explainMissingValue(run, value, missing, write)
+      ? explainMissingValue(run, value, missing, write, deadline)
       : explainLateValue(run, write, late, deadline),
   })
 }

@@ -135,7 +135,7 @@ function wasUpInitially({ trace }: Run, node: string): boolean {
 
 function explainOverdueValue(run: Run, { value, write, nodes, deadline }: OverdueValue): Step[] {
   const missing = nodes.filter((node) => run.replicas.nodesMissing(value).includes(node))
-  if (missing.length > 0) return explainMissingValue(run, value, missing, write)
+  if (missing.length > 0) return explainMissingValue(run, value, missing, write, deadline)
   const spans = nodes.flatMap((node) => run.replicas.spansOf(node, value))
   const arrivals = spans.map(({ startEvent }) => startEvent).filter(({ at }) => at > deadline)
   return explainLateValue(run, write, arrivals, deadline)

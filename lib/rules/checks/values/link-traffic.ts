@@ -1,4 +1,5 @@
 import { groupBy, pairwise } from '../../../common/collections.ts'
+import { formatTime } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
@@ -14,6 +15,8 @@ export type StalledLink = {
   value: Value
   since: TraceEvent
   until: number
+  /** When `to` should have had it, if that's before `until`. */
+  deadline?: number | undefined
   /** Before this time, `to` was right to ignore `from`. */
   reachableAt?: number
   /** Set if a message may carry the value without showing it. */
@@ -21,7 +24,7 @@ export type StalledLink = {
 }
 
 /** The number of timer-driven messages that shows that a node sends periodically. */
-const minRounds = 3
+export const minRounds = 3
 const maxLostShown = 2
 
 /** The trace records a handler's state changes after its sends, so compare with the start of the handler. */
@@ -96,14 +99,12 @@ export function findNextExchange(
     run.messages({ from: src, to: dest, since: reachableAt, until }).filter(hasArrived)
   const getArrivalId = ({ deliveries }: SentMessage) => deliveries.find(({ id }) => id > afterId)?.id ?? 0
   const outgoing = findArrivals(from, to).filter(({ event }) => event.id > afterId)
-  // Prefer a message that had room for the value. If nodes pull, the sender's own requests say nothing about what it offered.
-  const isPulled = transmission?.isReply ?? !pushesValues(run)
+  // Prefer a message that had room for the value.
   const next =
     outgoing.find((message) => carriesValues(run, message)) ??
     outgoing.find(({ event }) =>
       Object.values(event.body).some((field) => Array.isArray(field) && !field.length),
     ) ??
-    outgoing.find(({ isReply }) => isPulled && isReply) ??
     outgoing[0]
   const incoming = findArrivals(to, from).filter((message) => getArrivalId(message) > afterId)
   const [heard] = incoming
@@ -146,14 +147,21 @@ export function findSilence(
     return rounds >= minRounds && !isAfter(last.event, since) ? last : undefined
   }
   if (transmission) return transmission.isReply ? findLast(to, from) : undefined
-  const pull = pushesValues(run) ? undefined : findLast(to, from)
-  return pull?.event.body.msg_id === undefined ? findLast(from, to) : pull
-}
-
-function pushesValues(run: Run): boolean {
-  return run.forwards().some((message) => carriesValues(run, message))
+  return findLast(from, to) ?? findLast(to, from)
 }
 
 export function carriesValues(run: Run, { event }: SentMessage): boolean {
   return findPayloadValues(event.body, run.replicas.stored).length > 0
+}
+
+/** Empty if the deadline is the end of the run. */
+export function formatDeadline(run: Run, { until }: { until: number }): string {
+  return until < run.endsAt ? ` by ${formatTime(until)}` : ''
+}
+
+/** Leaves out the end of the run, which would read as a second deadline. */
+export function formatInterval(run: Run, from: number, until: number): string {
+  return until < run.endsAt
+    ? `between ${formatTime(from)} and ${formatTime(until)}`
+    : `after ${formatTime(from)}`
 }

@@ -7,12 +7,18 @@ import { describeTreePath, findTreeStop } from '../overlay/tree-path.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { usesCustomEncoding } from './encoded-values.ts'
-import { findPull, listPulls } from './pull-requests.ts'
+import { findExchanges } from './exchanges.ts'
 import { describeLastLoss, explainStalledLink, summarizeSends } from './stalled-link.ts'
 import { explainUntracedWrite } from './untraced-write.ts'
 
 /** Traces a value from the client's write to the point where it stopped spreading toward the `missing` nodes. */
-export function explainMissingValue(run: Run, value: Value, missing: string[], write: Operation): Step[] {
+export function explainMissingValue(
+  run: Run,
+  value: Value,
+  missing: string[],
+  write: Operation,
+  deadline?: number,
+): Step[] {
   const learned = run.replicas.learned(value)
   const { node: origin, invokedAt, reply } = write
   const isEncoded = usesCustomEncoding(run)
@@ -25,7 +31,7 @@ export function explainMissingValue(run: Run, value: Value, missing: string[], w
     steps.push(step.missing(originAt, text, { node: origin, value }))
     if (missing.includes(origin)) return [...steps, ...summarize()]
   }
-  const stall = { value, until: run.endsAt, isEncoded }
+  const stall = { value, until: run.endsAt, deadline, isEncoded }
   const unreached = missing.filter((node) => !learned.has(node))
   // Without faults, a program that reports a tree may use no other link.
   const stop = run.plan.faults.length === 0 ? findTreeStop(run, value, origin, unreached[0] ?? '') : undefined
@@ -113,10 +119,13 @@ export function findStalledLink(run: Run, value: Value, holders: EventOf<'learn'
   // Prefer a link that carried traffic in either direction, because a spanning tree leaves most links unused on purpose.
   const used = new Set(run.index.serverMessages.map(({ event }) => `${event.src} ${event.dest}`))
   const live = links.filter(({ from }) => run.index.liveNodes.has(from))
-  const pulls = listPulls(run, value)
+  const wasAsked = (link: (typeof links)[number]) => {
+    const exchanges = findExchanges(run, { ...link, until: run.endsAt })
+    return exchanges?.isAnswered && !exchanges.silence
+  }
   return (
     links.find(({ from, to }) => from === lastCopy?.event.src && to === lastCopy.event.dest) ??
-    live.find(({ from, to, since }) => findPull(pulls, to, from, since.id)) ??
+    live.filter(({ from, to }) => used.has(`${to} ${from}`)).find(wasAsked) ??
     [...live, ...links].find(({ from, to }) => used.has(`${from} ${to}`)) ??
     [...live, ...links].find(({ from, to }) => used.has(`${to} ${from}`)) ??
     live[0] ??

@@ -13,6 +13,7 @@ import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { findPayloadValues } from '../values-in-message.ts'
 import { customEncodingNote } from './encoded-values.ts'
+import { describeExchanges, findExchanges } from './exchanges.ts'
 import {
   carriesValues,
   findNextExchange,
@@ -20,12 +21,13 @@ import {
   findRecovery,
   findSilence,
   findUnrepeatedDrops,
+  formatDeadline,
+  formatInterval,
   hasArrived,
   isAfter,
   isLost,
   type StalledLink,
 } from './link-traffic.ts'
-import { findPull, listPulls } from './pull-requests.ts'
 
 /** The tries to get the value across the link. */
 type Attempts = {
@@ -54,7 +56,7 @@ type LinkHistory = Attempts & {
 
 /**
  * Explains why a value didn't cross a link, with the first of these that applies: a copy got through or is in flight, the
- * sender lost the value, or the sender stopped retrying. Otherwise, it shows the link's later traffic, and what that
+ * sender lost the value, the receiver sends requests too, or the sender stopped retrying. Otherwise, it shows the link's later traffic, and what that
  * lacked. It quotes the program's messages, and doesn't guess what they mean.
  */
 export function explainStalledLink(run: Run, link: StalledLink): Step[] {
@@ -64,14 +66,17 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
 
   const outcome = transmission && describeOutcome(run, link, transmission)
   if (outcome) return [...steps, ...outcome]
+  if (transmission && wasReceived(link, transmission))
+    return [...steps, ...describeIgnoredCopy(run, link, transmission)]
 
   if (copies.length > 0) steps.unshift(describeLastTransmission(copies, link.value))
   const senderLoss = describeSenderLoss(run, link, attempts)
   if (senderLoss) return [...steps, ...senderLoss]
 
   const history = findHistory(run, link, attempts)
-  const pull = describePull(run, link, history)
-  if (pull) return [...steps, ...pull]
+  const requests = describeRequests(run, link, history)
+  const isShown = ({ eventId }: Step) => requests?.some((other) => other.eventId === eventId)
+  if (requests) return [...steps.filter((other) => !isShown(other)), ...requests]
 
   const missingRetry = describeMissingRetry(run, link, history)
   if (missingRetry) return [...steps, missingRetry]
@@ -135,36 +140,40 @@ export function describeLastLoss(run: Run, loss: EventOf<'forget'>): Step {
   }
 }
 
-/** The last steps, if nodes pull: the receiver's next request and what it got, or else its silence. */
-function describePull(run: Run, link: StalledLink, history: LinkHistory): Step[] | undefined {
-  const { from, to, value, until, reachableAt = 0 } = link
-  const { lastId, recovery, retryableAt } = history
-  if (link.isEncoded) return undefined
-  const pulls = listPulls(run, value).filter(({ request }) => request.event.at >= reachableAt)
-  const steps = recovery ? [describeRecovery(run, recovery)] : []
-  const pull = findPull(pulls, to, from, Math.max(lastId, recovery?.id ?? 0), until)
-  if (pull) {
-    steps.push(step.cause(step.received(pull.request)))
-    if (pull.response) steps.push(step.received(pull.response))
-    const text = describeUnsent(run, link, history) + describeBatches(run, link, lastId)
-    return [...steps, step.missing(Math.max(...steps.map(({ at }) => at)), text, toSubject(link))]
-  }
-  const own = pulls.map(({ request }) => request.event).filter(({ src, at }) => src === to && at <= until)
-  const [first] = own
-  const lastAt = own.findLast(({ dest }) => dest === from)?.at
-  // A later request that didn't arrive is no silence.
-  if (first === undefined || (lastAt !== undefined && lastAt > retryableAt)) return undefined
-  const type = formatValue(first.body.type)
-  const text =
-    lastAt === undefined
-      ? `${to} sent ${from} no ${type}${formatDeadline(run, link)}.`
-      : `${to} sent ${from} no further ${type} ${formatInterval(run, lastAt, until)}.`
-  const silence = step.missing(
-    Math.max(retryableAt, lastAt ?? 0),
-    text,
-    toSubject({ from: to, to: from, value }),
-  )
-  return [...steps, step.cause(silence)]
+/** The last steps, if the receiver sends requests too: what each node last asked of the other, and what it got. */
+function describeRequests(run: Run, link: StalledLink, history: LinkHistory): Step[] | undefined {
+  const { copies, lost, pending, lastId, recovery } = history
+  const since = run.trace.events[Math.max(lastId, recovery?.id ?? 0)] ?? link.since
+  const gap = { ...link, since, value: link.isEncoded ? undefined : link.value }
+  const exchanges = findExchanges(run, gap)
+  // If requests bring nothing back, then a lost message or an early ack says more than the last round.
+  const hasEarlierLead = copies.length + lost.length > 0 || pending !== undefined
+  if (!exchanges || (!exchanges.isAnswered && hasEarlierLead)) return undefined
+  const steps = [
+    ...(recovery ? [describeRecovery(run, recovery)] : []),
+    ...describeExchanges(run, gap, exchanges),
+  ]
+  const at = Math.max(...steps.map((other) => other.at))
+  if (link.isEncoded) return [...steps, step.note(at, customEncodingNote)]
+  if (exchanges.ofHolder || exchanges.silence) return steps
+  const text = describeUnsent(run, link, history) + describeBatches(run, link, lastId)
+  return [...steps, step.missing(at, text, toSubject(link))]
+}
+
+/** The last steps, if a copy arrived, and the receiver didn't store the value. */
+function describeIgnoredCopy(run: Run, link: StalledLink, copy: SentMessage): Step[] {
+  const { to, value } = link
+  const exchanges = findExchanges(run, link)
+  if (exchanges?.ofHolder) return describeExchanges(run, link, exchanges)
+  const text = `${to} received the "${copy.event.body.type}" but didn't store ${formatValue(value)}.`
+  return [
+    step.sent(copy, value),
+    step.cause(step.event(copy.deliveries[0] as EventOf<'deliver'>, text, value)),
+  ]
+}
+
+function wasReceived({ reachableAt = 0 }: StalledLink, copy: SentMessage): boolean {
+  return hasArrived(copy) && (copy.deliveries[0]?.at ?? 0) >= reachableAt
 }
 
 /** The last step, if the sender pushed the value, and nothing else happened on the link. */
@@ -249,18 +258,6 @@ function toSubject({ from, to, value }: Pick<StalledLink, 'from' | 'to' | 'value
   return { node: from, link: { from, to }, value }
 }
 
-/** Empty if the deadline is the end of the run. */
-function formatDeadline(run: Run, { until }: StalledLink): string {
-  return until < run.endsAt ? ` by ${formatTime(until)}` : ''
-}
-
-/** Leaves out the end of the run, which would read as a second deadline. */
-function formatInterval(run: Run, from: number, until: number): string {
-  return until < run.endsAt
-    ? `between ${formatTime(from)} and ${formatTime(until)}`
-    : `after ${formatTime(from)}`
-}
-
 /** The lost copies from the last node to send the receiver the value, if that node then crashed. */
 function findCopiesBeforeCrash(run: Run, { to, value, until }: StalledLink): SentMessage[] {
   const copies = run.messages({ to, carrying: value, until })
@@ -304,7 +301,7 @@ export function summarizeSends(run: Run, value: Value, node: string, at: number,
   )
 }
 
-/** The last steps, if the transmission was still in flight, or if the receiver could have stored the value. */
+/** The last steps, if the transmission was still in flight, or if no handler accepted it. */
 function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Step[] | undefined {
   const { to, value, until, reachableAt = 0 } = link
   const { event, deliveries, drops, isReply, reply } = message
@@ -324,11 +321,10 @@ function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Ste
     const error = `${to} replied with error ${code}${text ? ` (${text})` : ''}.`
     return [sent, step.cause(step.event(reply.event, error, value))]
   }
-  const outcome =
-    event.body.in_reply_to !== undefined && !isReply
-      ? 'ran no handler: its "in_reply_to" marks it as a reply, and no request was pending'
-      : `didn't store ${formatValue(value)}`
-  const text = `${to} received the "${event.body.type}" but ${outcome}.`
+  if (event.body.in_reply_to === undefined || isReply) return undefined
+  const text =
+    `${to} received the "${event.body.type}" but ran no handler: ` +
+    'its "in_reply_to" marks it as a reply, and no request was pending.'
   return [sent, step.cause(step.event(delivery, text, value))]
 }
 

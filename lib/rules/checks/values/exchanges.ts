@@ -1,0 +1,171 @@
+// A request that lists values may be a push, or a pull that says what its sender has. Both can leave the same trace, with
+// the bug at opposite ends. So a report shows what each node asked of the other, and doesn't say which one is wrong.
+
+import { formatValue } from '../../../common/format.ts'
+import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
+import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { memoizePerRun } from '../memoize-per-run.ts'
+import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
+import {
+  formatDeadline,
+  formatInterval,
+  hasArrived,
+  isAfter,
+  isLost,
+  minRounds,
+  type StalledLink,
+} from './link-traffic.ts'
+
+/** `from` has something that `to` lacks. `value` is how that appears in messages, if it can be recognized there. */
+export type Gap = Pick<StalledLink, 'from' | 'to' | 'since' | 'until' | 'deadline' | 'reachableAt'> & {
+  value?: Value | undefined
+}
+
+/** A request, and the messages with which the two nodes then answered each other. */
+type Exchange = [SentMessage, ...SentMessage[]]
+
+export type Exchanges = {
+  /** Started by the node that has it. */
+  ofHolder: Exchange | undefined
+  /** Started by a timer of the node that lacks it. */
+  ofLacker: Exchange | undefined
+  /** Set if that node stopped asking, or never asked. `ofLacker` is then its last exchange, if a message of it was lost. */
+  silence?: { type: string; lastAt: number | undefined }
+  /** Whether its requests get more than a bare ack. */
+  isAnswered: boolean
+}
+
+/** Enough for a digest, a mismatch, a state and its reply. */
+const maxExchangeLength = 4
+
+const indexTraffic = memoizePerRun((run: Run) => {
+  const responses = new Map<SentMessage, SentMessage>()
+  const timerTypes = new Set<string>()
+  const answeredTypes = new Set<string>()
+  for (const message of run.messages()) {
+    const trigger = run.triggerOf(message)
+    if (trigger.kind === 'timer' && !message.isReply) timerTypes.add(message.event.body.type)
+    if (message.reply) responses.set(message, message.reply)
+    if (trigger.message && trigger.from === message.event.dest && !responses.has(trigger.message))
+      responses.set(trigger.message, message)
+  }
+  for (const [request, response] of responses)
+    if (hasPayload(response)) answeredTypes.add(request.event.body.type)
+  return { responses, timerTypes, answeredTypes }
+})
+
+const hasPayload = ({ event: { body } }: SentMessage) =>
+  body.type !== 'error' && Object.keys(body).some((field) => !isHeader(field))
+
+/** The last exchange in each direction. Undefined unless the node that lacks something has asked, or could have. */
+export function findExchanges(run: Run, gap: Gap): Exchanges | undefined {
+  const { from, to, since, until } = gap
+  const { timerTypes, answeredTypes } = indexTraffic(run)
+  const isPeriodic = ({ event }: SentMessage) => timerTypes.has(event.body.type)
+  const isAnswered = ({ event }: SentMessage) => answeredTypes.has(event.body.type)
+  const fromHolder = run
+    .forwards({ from, to, until })
+    .filter((request) => isAfter(request.event, since))
+    .filter((request) => isPeriodic(request) || run.triggerOf(request).from !== to)
+  const ofHolder = findLastExchange(run, gap, fromHolder)
+  const requests = run.forwards({ from: to, until }).filter(isPeriodic)
+  const toHolder = requests.filter(({ event }) => event.dest === from)
+  const [example] = requests.filter(isAnswered)
+
+  if (example === undefined) {
+    // A handler may stay silent if it has nothing to send. But a heartbeat asks for nothing, and nor does a single batch.
+    const rounds = toHolder.filter((request) => hasPayload(request) && isAfter(request.event, since))
+    const ofLacker = rounds.length >= minRounds ? findLastExchange(run, gap, rounds) : undefined
+    return ofHolder && ofLacker && { ofHolder, ofLacker, isAnswered: false }
+  }
+  const ofLacker = findLastExchange(run, gap, toHolder.filter(isAnswered))
+  if (ofLacker) return { ofHolder, ofLacker, isAnswered: true }
+  const last = toHolder.findLast(isAnswered)
+  const lastExchange = last && followRequest(run, last)
+  const wasLost = lastExchange?.some(isLost)
+  // The last request is still in flight.
+  if (last && isAfter(last.event, since) && !wasLost) return undefined
+  const silence = { type: (last ?? example).event.body.type, lastAt: last?.event.at }
+  return { ofHolder, ofLacker: wasLost ? lastExchange : undefined, isAnswered: true, silence }
+}
+
+function followRequest(run: Run, request: SentMessage): Exchange {
+  const { responses } = indexTraffic(run)
+  const exchange: Exchange = [request]
+  for (
+    let next = responses.get(request);
+    next && exchange.length < maxExchangeLength;
+    next = responses.get(next)
+  )
+    exchange.push(next)
+  return exchange
+}
+
+/** A node may send several types of request. The one that carried the value, or had the most room for it, comes first. */
+function findLastExchange(run: Run, gap: Gap, requests: SentMessage[]): Exchange | undefined {
+  const { since, until, deadline = until, reachableAt = 0 } = gap
+  const isInTime = (message: SentMessage) =>
+    hasArrived(message) &&
+    message.deliveries.slice(0, 1).every((delivery) => isAfter(delivery, since) && delivery.at <= until)
+  const all = requests
+    .filter(({ event }) => event.at >= reachableAt)
+    .map((request) => followRequest(run, request))
+    .filter((exchange) => exchange.every(isInTime))
+  const byDeadline = all.filter((exchange) =>
+    exchange.every(({ deliveries }) => Number(deliveries[0]?.at) <= deadline),
+  )
+  const exchanges = byDeadline.length > 0 ? byDeadline : all
+  return (
+    exchanges.findLast((exchange) => exchange.some((message) => offersValue(gap, message))) ??
+    exchanges.findLast(([, response]) => response && hasPayload(response)) ??
+    exchanges.findLast(([request]) => hasPayload(request)) ??
+    exchanges.at(-1)
+  )
+}
+
+const offersValue = ({ from, value }: Gap, { event }: SentMessage) =>
+  value !== undefined && event.src === from && containsValue(event.body, value)
+
+/** Draws the exchanges. The cause only chooses the code to open on, because the code of every message is shown with it. */
+export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Step[] {
+  const { from, to, until, value } = gap
+  const { ofHolder, ofLacker, isAnswered, silence } = exchanges
+  const shown = [ofLacker, ofHolder].filter((exchange) => exchange !== undefined)
+  const messages = shown.flat()
+  const lastOffers = shown.map((exchange) => exchange.findLast(({ event }) => event.src === from))
+  const carriers = messages.filter((message) => offersValue(gap, message) && hasArrived(message))
+  const carryingResponse = carriers.find((message) => !shown.some(([request]) => request === message))
+  const lead = silence ? undefined : (carryingResponse ?? (isAnswered ? ofLacker?.[0] : ofHolder?.[0]))
+  const isBothWays = shown.length === 2
+
+  const steps = messages.map((message): Step => {
+    // An unanswered request without the value leads with the timer that built it.
+    const leadsWithSend = message === lead && !isAnswered && !carriers.includes(message)
+    let described = leadsWithSend ? step.sent(message) : step.received(message)
+    const isCaptioned = carriers.includes(message) || (isBothWays && !silence && lastOffers.includes(message))
+    if (value !== undefined && isCaptioned) {
+      const subject = `${from}'s ${formatValue(message.event.body.type)}`
+      const text = carriers.includes(message)
+        ? `${subject} contained ${formatValue(value)}, and ${to} didn't store it.`
+        : `${subject} didn't contain ${formatValue(value)}.`
+      described = { ...described, text, value, restatesMessage: undefined }
+    }
+    if (isBothWays) described = { ...step.decisive(described), showsCode: true }
+    return message === lead ? step.cause(described) : described
+  })
+  if (silence === undefined) return steps
+  const type = formatValue(silence.type)
+  const text =
+    silence.lastAt === undefined
+      ? `${to} sent ${from} no ${type}${formatDeadline(run, gap)}.`
+      : `${to} sent ${from} no further ${type} ${formatInterval(run, silence.lastAt, until)}.`
+  const at = Math.max(gap.since.at, gap.reachableAt ?? 0, ...(ofLacker ?? []).map(({ event }) => event.at))
+  return [...steps, step.cause(step.missing(at, text, { node: to, link: { from: to, to: from }, value }))]
+}
+
+/** `describeExchanges`, for something that messages don't show, such as a removal or a count. Empty if there are none. */
+export function explainByExchanges(run: Run, gap: Omit<Gap, 'value'>): Step[] {
+  const exchanges = findExchanges(run, gap)
+  return exchanges ? describeExchanges(run, gap, exchanges) : []
+}

@@ -1,0 +1,109 @@
+import { assert, expect, it } from 'vitest'
+import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
+import { evaluateRun, listFailedResults } from '../../../lib/grading/evaluate/evaluate.ts'
+import { Run } from '../../../lib/rules/checks/run.ts'
+import { partition, partitionBetween } from '../../../lib/rules/scenarios/partitions.ts'
+import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import type { Body } from '../../../lib/simulator/protocol/message.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { readProgram } from '../../support/program-files.ts'
+import { broadcast, createPlan } from '../../support/run.ts'
+import { buildScenarioPlan } from '../../support/task-grading.ts'
+
+const harness = await setUpHarness()
+
+/** Explains a small failing run. `handled` has each message whose handler's code is shown, and `arrows` each one that's drawn. */
+async function explain(name: string, overrides: Partial<Plan> & { scenario: string }) {
+  const { task, grader } = await loadTask(name.slice(0, 3))
+  const source = readProgram(name)
+  const { contract, observe, replicas } = buildScenarioPlan(grader, overrides.scenario, 1001)
+  assert(observe && replicas)
+  const plan = createPlan({ contract, observe, replicas, until: 7000, ...overrides })
+  const [trace] = await harness.run(source, plan)
+  assert(trace)
+  const run = new Run(trace)
+  const [check] = listFailedResults(evaluateRun(grader, run), task.number)
+  const recording = await recordCode(harness.sandbox, await harness.bundle(source), trace, {})
+  assert(check && recording.kind === 'recorded')
+  const { events, opensOn } = explainFailure(check, run, { recording })
+  const describe = ({ eventId = -1 }: { eventId?: number | undefined }) => {
+    const event = trace.events[eventId]
+    const sent = event && 'message' in event ? run.index.sent[event.message]?.event : undefined
+    return sent ? `${sent.body.type} ${sent.src}>${sent.dest}` : []
+  }
+  const calls = events[opensOn]?.calls ?? []
+  return {
+    arrows: events.filter(({ arrow }) => arrow).flatMap(describe),
+    handled: calls.flatMap(describe),
+    opensOnNode: calls[0]?.node,
+  }
+}
+
+const send = (at: number, body: Body) => ({ at, client: `c${at}`, node: 'n1', body })
+const value = {
+  scenario: 'pair',
+  topology: { n1: ['n2'], n2: ['n1'] },
+  operations: [broadcast(300, 'n1', 1111)],
+}
+const removal = {
+  scenario: 'in-flight',
+  operations: [send(100, { type: 'add', element: 1111 }), send(900, { type: 'remove', element: 1111 })],
+}
+const count = {
+  scenario: 'increments',
+  operations: [100, 900].map((at) => send(at, { type: 'add', delta: 1 })),
+}
+
+it.each([
+  ['1.3-pull-inverted', value, ['pull', 'pull_ok']],
+  ['1.3-push-acks-never-stores', value, ['gossip', 'gossip_ok']],
+  ['1.3-pull-silent', value, ['have']],
+  ['4.2-shared-cursor', removal, ['pull', 'pull_ok']],
+  ['5.3-pull-tags', removal, ['pull', 'pull_ok']],
+  ['5.5-pull-versions', count, ['pull', 'pull_ok']],
+])('%s shows an exchange and a handler in each direction', async (name, plan, types) => {
+  const { arrows, handled } = await explain(name, plan)
+  const bothWays = (type = '') => [`${type} n1>n2`, `${type} n2>n1`]
+  expect(arrows).toEqual(expect.arrayContaining(types.flatMap(bothWays)))
+  expect(handled).toEqual(expect.arrayContaining(bothWays(types[0])))
+})
+
+it("opens on the node that stopped asking, although its peer's requests list the value", async () => {
+  const deliveryDelays = { 'n2>n1#1': [] }
+  const { arrows, opensOnNode } = await explain('1.3-pull-stuck-flag', { ...value, deliveryDelays })
+  expect(arrows).toContain('pull n1>n2')
+  expect(opensOnNode).toBe('n2')
+})
+
+it('shows one direction if only the node with the value sends requests', async () => {
+  const topology = { n1: ['n2'], n2: [] }
+  const { arrows, handled } = await explain('1.3-push-acks-never-stores', {
+    ...value,
+    topology,
+    allowsAnyLink: true,
+  })
+  expect([new Set(arrows), handled]).toEqual([new Set(['gossip n1>n2']), ['gossip n1>n2']])
+})
+
+it('shows the hop at which a late value waited longest, instead of the last one', async () => {
+  const { arrows, opensOnNode } = await explain('1.5-uncapped-backoff', {
+    scenario: 'partitioned-line',
+    nodes: ['n1', 'n2', 'n3', 'n4'],
+    topology: { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2', 'n4'], n4: ['n3'] },
+    faults: [partition('halves', 0, 27_000, partitionBetween(['n1', 'n2'], ['n3', 'n4']))],
+    operations: [broadcast(100, 'n1', 1111)],
+    until: 70_000,
+  })
+  expect(arrows.filter((arrow) => arrow.endsWith('n2>n3'))).toHaveLength(2)
+  expect(opensOnNode).toBe('n2')
+})
+
+it('shows the node that was slow to ask, if a late value was pulled', async () => {
+  const { opensOnNode } = await explain('1.3-pull-serial', {
+    ...value,
+    faults: [{ kind: 'loss', from: 200, to: 5290, probability: 1 }],
+    until: 9000,
+  })
+  expect(opensOnNode).toBe('n2')
+})
