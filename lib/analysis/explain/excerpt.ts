@@ -5,6 +5,7 @@ import type { CodeLine, RecordedCall } from '../../runtime/program/code-recordin
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { listEmptyLoops } from './empty-loops.ts'
+import { findMarkedLines } from './marked-lines.ts'
 import type { ExchangeCalls } from './related-call.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
 import { editsSubject, removesSubject, type Subject } from './subject.ts'
@@ -70,7 +71,7 @@ function buildExcerpt(
   const pacingLine = subject.isLate ? timerLine : undefined
   const keyLine = errorLine ?? pacingLine ?? findKeyLine(call, folded.flat(), subject, calls)
   if (keyLine === undefined) return undefined
-  const ran = source.expand(call.lines)
+  const marked = findMarkedLines(call, calls)
   // Any value may be the one that caused an error.
   const notes = thrown?.call === call ? annotateCall(call, calls, subject) : selectNotes(call, subject, calls)
   if (errorLine) notes.unshift({ line: errorLine, text: 'threw here', kind: 'effect' })
@@ -79,7 +80,7 @@ function buildExcerpt(
     notes.push({ line: errorLine, text: 'node.peers = []', kind: 'value' })
 
   // In `node.every(200, round)`, the interval is part of the handler, although it's outside the function.
-  if (timer && timerLine && !ran.has(timerLine)) {
+  if (timer && timerLine && !source.expand(call.lines).has(timerLine)) {
     if (!functions.flat().includes(timerLine)) functions.unshift([...source.expand([timerLine])])
     notes.push({ line: timerLine, text: describeTimer(timer, calls), kind: 'effect' })
   }
@@ -96,7 +97,7 @@ function buildExcerpt(
   const describeLine = (line: IndexedLine) => ({
     line: line.line,
     text: line.text.length > maxLineLength ? `${line.text.slice(0, maxLineLength)}...` : line.text,
-    hasRun: ran.has(line),
+    hasRun: marked.has(line),
     ...findSkipped(line),
     notes: notes
       .filter((note) => source.get(note.line) === line)

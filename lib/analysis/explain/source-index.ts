@@ -106,7 +106,7 @@ export class SourceIndex {
     return lines.flatMap((line) => this.get(line) ?? [])
   }
 
-  /** The executed lines, together with the rest of each statement that spans several. */
+  /** The executed lines, together with the rest of each statement that spans several, which may not have run. */
   expand(executed: CodeLine[]): Set<IndexedLine> {
     const ran = new Set(
       this.listInOrder(executed).flatMap((line) => [line, ...(this.#byStatement.get(line) ?? [])]),

@@ -51,6 +51,10 @@ export function createProbe(host: ProbeHost): ProbeControl {
       lines.count(site)
       locals.visit(site)
     },
+    reached(site, value) {
+      lines.count(site)
+      return value
+    },
     passed: passedValues.add,
     scheduling(site, value) {
       timerSite = site

@@ -19,8 +19,10 @@ export type RecordedCall = {
   activity: string
   /** The `start`, `deliver` or `timer` event that triggered the call, if the trace has one. */
   eventId?: number
-  /** The lines that ran, in order of first execution. */
+  /** The lines on which a statement, an arrow body or an operand started, in order of first execution. */
   lines: ExecutedLine[]
+  /** The later lines of multi-line statements that are known to have run. Absent if there are none. */
+  continuationLines?: CodeLine[]
   /** The call's `send` events. A reply that the runtime sent on its own has no line. */
   sends: { eventId: number; line?: CodeLine }[]
   /** Applying a node's changes in order gives its variables after any call. A restart removes them all. */

@@ -11,6 +11,8 @@ export type Probe = {
   /** True during an incarnation's first call. Only the variables declared then are tracked. */
   isStarting: boolean
   ran(site: number): void
+  /** Notes that a later line of a statement ran. Returns `value`. */
+  reached(site: number, value?: unknown): unknown
   /** Notes a value that may be about to become a message: a returned value, or the second argument of a call. */
   passed<T>(site: number, value: T): T
   /** Wraps the last argument of a call that may set a timer. */

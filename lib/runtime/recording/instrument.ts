@@ -4,6 +4,7 @@ import type {
   CallExpression,
   CatchClause,
   Identifier,
+  IfStatement,
   NewExpression,
   Program,
 } from 'acorn'
@@ -12,8 +13,9 @@ import { parseBundle } from '../program/parse-bundle.ts'
 import { probeName as probe } from '../program/probe-api.ts'
 import { nodeJsHeader } from '../program/script.ts'
 import type { Bundle } from '../program/source-location.ts'
-import { applyEdits } from '../program/syntax-tree.ts'
+import { applyEdits, listNodes } from '../program/syntax-tree.ts'
 import { listBoundNames, listInputs } from './bindings.ts'
+import { reportContinuationLine } from './continuation-lines.ts'
 import { findEffect } from './effects.ts'
 import { createSiteTable, type ProgramSites, type SiteTable } from './site-table.ts'
 
@@ -37,7 +39,7 @@ type Draft = {
 export function instrument(bundle: Bundle, { auditsWrites = false } = {}): InstrumentedProgram {
   const header = bundle.code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
   const code = bundle.code.slice(header.length)
-  const table = createSiteTable(bundle, auditsWrites)
+  const table = createSiteTable(bundle, code, auditsWrites)
   // Without the header, the bundler wraps the modules in a function.
   const draft: Draft = { code, moduleDepth: header ? 0 : 1, insertions: [], writeCount: 0 }
   const functions: InstrumentedProgram['functions'] = []
@@ -46,6 +48,7 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
     if (ancestors.some(isModuleGlue)) return
     if ('params' in node) functions.push({ start: node.start, end: node.end })
     const editor = createNodeEditor(node, ancestors, table, draft)
+    reportContinuationLine(editor)
     reportOperand(editor)
     if (auditsWrites) reportWrite(editor)
     instrumentByType(editor)
@@ -133,8 +136,7 @@ function instrumentByType(editor: NodeEditor) {
     case 'IfStatement':
       for (const branch of [node.consequent, node.alternate]) {
         // The source map has no entry for the `if` of an `else if`, but it has one for the condition.
-        if (branch?.type === 'IfStatement' && branch === node.alternate)
-          wrap(branch, (site) => `{${countRun(site, branch.test)};`, '}', findSite(branch.test))
+        if (branch?.type === 'IfStatement' && branch === node.alternate) countCondition(branch, editor)
         else countBody(branch, editor)
       }
       return
@@ -157,9 +159,7 @@ function instrumentByType(editor: NodeEditor) {
         )
       return
     case 'LogicalExpression':
-      if (node.right.type === 'CallExpression')
-        wrap(node.right, (site) => `(${countRun(site, node.right, 'operand')},`, ')')
-      return
+      return node.right.type === 'CallExpression' && countOperand(node.right, editor)
     case 'CallExpression':
       return reportArguments(node, editor)
     case 'CatchClause':
@@ -202,6 +202,21 @@ function countBody(body: AnyNode | null | undefined, { node, table, wrap }: Node
   if (!body || body.type === 'BlockStatement') return
   const reportInputs = () => listInputs(node).map(table.reportBinding).join('')
   wrap(body, (site) => `{${reportInputs()}${table.countRun(site, body)};`, '}')
+}
+
+function countCondition(elseIf: IfStatement, { table, wrap }: NodeEditor): void {
+  const start = findMappedStart(elseIf.test, table)
+  wrap(elseIf, (site) => `{${table.countRun(site, start)};`, '}', table.findSite(start))
+}
+
+function countOperand(call: CallExpression, { table, wrap }: NodeEditor): void {
+  const start = findMappedStart(call, table)
+  wrap(call, (site) => `(${table.countRun(site, start, 'operand')},`, ')', table.findSite(start))
+}
+
+/** An expression that starts with a parenthesis isn't in the source map, but its first part is. */
+function findMappedStart(expression: AnyNode, { findExactSite }: SiteTable): AnyNode {
+  return listNodes(expression).find((part) => findExactSite(part) !== undefined) ?? expression
 }
 
 function reportArguments(node: CallExpression, { table, wrapValue }: NodeEditor): void {

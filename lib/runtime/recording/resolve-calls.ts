@@ -62,7 +62,7 @@ export function resolveCalls(
       ...(discardedReplies && {
         discardedReplies: discardedReplies.map(([reply, site]) => locate(reply, site)),
       }),
-      lines: resolveLines(call.lines),
+      ...resolveLines(call.lines),
       sends: call.sends.map(([eventId, site]) => locate({ eventId }, site)),
       changes: [...lostInRestart, ...changes],
       caught: call.caught.flatMap(([site, error]) =>
@@ -94,17 +94,23 @@ function dropEarlierPasses(
 function createLineResolver({ sites, counters }: InstrumentedProgram) {
   // The sites of one line share a `CodeLine` object.
   const countersByLine = groupBy(counters, ({ site }) => sites[site])
-  return (probed: ProbedCall['lines']): ExecutedLine[] => {
+  const counterSites = new Set(counters.map(({ site }) => site))
+  return (probed: ProbedCall['lines']): Pick<RecordedCall, 'lines' | 'continuationLines'> => {
+    const continuationLines: CodeLine[] = []
     const countsByLine = new Map<CodeLine, Map<number, number>>()
     for (let index = 0; index < probed.length; index += 2) {
       const site = probed[index] as number
       const count = probed[index + 1] as number
       const line = sites[site]
-      if (line) countsByLine.set(line, (countsByLine.get(line) ?? new Map()).set(site, count))
+      if (line === undefined) continue
+      if (counterSites.has(site))
+        countsByLine.set(line, (countsByLine.get(line) ?? new Map()).set(site, count))
+      else continuationLines.push(line)
     }
-    return Array.from(countsByLine, ([line, counts]) =>
+    const lines = Array.from(countsByLine, ([line, counts]) =>
       summarizeLine(line, countersByLine.get(line) ?? [], counts),
     )
+    return continuationLines.length > 0 ? { lines, continuationLines } : { lines }
   }
 }
 

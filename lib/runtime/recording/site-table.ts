@@ -8,6 +8,9 @@ import type { Bundle } from '../program/source-location.ts'
 /** A `callback` is an arrow function's expression, and an `operand` is a call that `&&`, `||` or `??` may skip. */
 type CounterKind = 'statement' | 'callback' | 'operand'
 
+/** The bundler puts this before `new Set()` and the like, and maps the comment instead of the expression. */
+const pureComment = '/* @__PURE__ */ '
+
 export type ProgramSites = {
   /** Each probe's line. A line can have several entries, because each `ran` call has its own counter. */
   sites: CodeLine[]
@@ -22,8 +25,8 @@ export type ProgramSites = {
 
 export type SiteTable = ReturnType<typeof createSiteTable>
 
-/** Numbers the sites: the places in the learner's files that instrumented code reports from. */
-export function createSiteTable({ file: entryFile, sourceMap }: Bundle, auditsWrites: boolean) {
+/** Numbers the sites: the places in the learner's files that instrumented code reports from. `code` has no header. */
+export function createSiteTable({ file: entryFile, sourceMap }: Bundle, code: string, auditsWrites: boolean) {
   const map = new SourceMap(sourceMap)
   const files = new Map<string, string>()
   const sources: ProgramSites['sources'] = {}
@@ -55,6 +58,13 @@ export function createSiteTable({ file: entryFile, sourceMap }: Bundle, auditsWr
     const key = `${line}:${file}`
     if (!indexes.has(key)) indexes.set(key, sites.push({ file, line }) - 1)
     return indexes.get(key)
+  }
+
+  /** The source map lacks some positions, such as a parenthesis. The entry before one may be from another line. */
+  function findExactSite(node: AnyNode): number | undefined {
+    const commentLength = code.endsWith(pureComment, node.start) ? pureComment.length : 0
+    const column = (node.loc?.start.column ?? 0) - commentLength
+    return (findOrigin(node)?.generatedColumn ?? -1) >= column ? findSite(node) : undefined
   }
 
   /** The bundler renames variables that shadow others. */
@@ -95,6 +105,7 @@ export function createSiteTable({ file: entryFile, sourceMap }: Bundle, auditsWr
     offsets,
     sources,
     findSite,
+    findExactSite,
     findName,
     countRun,
     addLocal,

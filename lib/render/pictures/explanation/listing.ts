@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import type { CallIndex } from '../../../analysis/explain/calls.ts'
+import { findMarkedLines } from '../../../analysis/explain/marked-lines.ts'
 import { listSkippedRanges } from '../../../analysis/explain/source-index.ts'
 import { annotateCall } from '../../../analysis/explain/wording.ts'
 import type { CodeLine, RecordedCall } from '../../../runtime/program/code-recording.ts'
@@ -15,7 +16,7 @@ export function renderCallListing(
   style: RenderOptions,
 ) {
   const { source, recording } = calls
-  const ran = source.expand(call.lines)
+  const marked = findMarkedLines(call, calls)
   const notes = annotateCall(call, calls)
   const focused = focus && source.get(focus)
   const rows: string[] = []
@@ -34,7 +35,7 @@ export function renderCallListing(
       ...renderSourceLine(
         {
           ...line,
-          hasRun: ran.has(line),
+          hasRun: marked.has(line),
           tokens: outline?.tokens[line.line],
           skipped: executed ? listSkippedRanges(executed, outline) : [],
           notes: [...own.map(({ text }) => text), ...count],
