@@ -10,7 +10,12 @@ export function* echoesEachValue(run: Run) {
     const expected = request.echo as Json
     const actual = reply?.body.echo
     if (actual === undefined || isJsonEqual(expected, actual)) continue
-    const source = requests.find((other) => other.node === node && isJsonEqual(other.request.echo, actual))
+    const source = requests.find(
+      (other) =>
+        other.node === node &&
+        isJsonEqual(other.request.echo, actual) &&
+        arrivedBeforeReply(other, operation),
+    )
     const { reason, detail } = source ? describeMixUp(operation, source) : describeChange(expected, actual)
     const [sent, returned] = formatDifference(expected, actual)
     yield fail({
@@ -31,6 +36,11 @@ export function* echoesEachValue(run: Run) {
 /** Ignores the order of object keys. */
 export function isJsonEqual(a: Json | undefined, b: Json | undefined): boolean {
   return a === undefined || b === undefined ? a === b : canonicalJson(a) === canonicalJson(b)
+}
+
+/** Compares event IDs, because many requests and replies can share a millisecond. */
+function arrivedBeforeReply(other: Operation, { sent }: Operation): boolean {
+  return other.sent.deliveries.some(({ id }) => sent.reply !== undefined && id < sent.reply.event.id)
 }
 
 function describeMixUp({ request, sent }: Operation, source: Operation) {

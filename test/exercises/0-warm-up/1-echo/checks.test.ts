@@ -46,6 +46,15 @@ describe('echoesEachValue', () => {
     })
   })
 
+  it.each([100, 200])("doesn't trace a value to a request that arrived after the reply, at %i ms", (at) => {
+    const run = simulate(
+      replyWith(() => 'b'),
+      echoRequest('a'),
+      echoRequest('b', 'c2', at),
+    )
+    expect(applyRule(echoesEachValue, run)).toMatchObject({ reason: 'value-changed', steps: [{}, {}] })
+  })
+
   it('recognizes a value from an earlier request with the same msg_id', () => {
     const cache = new Map<number, Json>()
     const cachesByMsgId: ProgramMain = (node) => {
