@@ -90,6 +90,16 @@ describe('replay --inspect', () => {
     expect((await exit).stdout).toContain('1.1')
   })
 
+  it("stops in the observer's read if it never returns", async () => {
+    const source = program.replace('await null', 'while (ticks === 1) {}')
+    const { file, url } = await startInspecting([], source)
+    const client = await attachDebugger(url)
+    await client.resume()
+    const line = findLine('const messages')
+    await client.setBreakpoint(file, line)
+    expect(await client.resume('[ticks, body.msg_id < 0]')).toEqual({ file, line, value: [1, true] })
+  })
+
   it('pauses on exceptions only on the chosen node', async () => {
     const source = program.replace('ticks++', "if (++ticks === 2) try { throw new Error('lost') } catch {}")
     const { file, url } = await startInspecting(['--node', 'n3'], source)

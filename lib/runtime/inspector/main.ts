@@ -64,6 +64,11 @@ const recorder: Recorder = {
     // No watchdog would end this call, and the debugger couldn't pause it.
     if (!isSelected && isDeepStrictEqual({ node, during, at }, job.endlessCall)) finish()
   },
+  // The observer's read and its microtasks are hidden from the debugger, unless that read never returns.
+  beforeRead(node, during, at) {
+    if (isDeepStrictEqual({ node, during, at }, job.endlessCall)) recorder.heartbeat(node, during, at)
+    else isSelected = false
+  },
 }
 
 const guard = <Result>(call: () => Result) =>
@@ -79,11 +84,7 @@ const guardedProgram: NodeProgram = {
       receive: (...args) => guard(() => instance.receive(...args)),
       fireTimer: (timer) => guard(() => instance.fireTimer(timer)),
       drainMicrotasks: () => guard(instance.drainMicrotasks),
-      query(...args) {
-        // The observer's read ends a call. Its microtasks must stay hidden too, so only the next call resets this.
-        isSelected = false
-        guard(() => instance.query(...args))
-      },
+      query: (...args) => guard(() => instance.query(...args)),
     }
   },
 }

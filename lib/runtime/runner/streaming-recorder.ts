@@ -143,6 +143,11 @@ export class StreamingRecorder implements Recorder {
     else this.#send({ kind: 'heartbeat' })
   }
 
+  /** A read follows every call, so only watch mode spends time on it. */
+  beforeRead(node: string, during: string, at: number): void {
+    if (this.#reportsCalls) this.heartbeat(node, during, at)
+  }
+
   get watchesLogs(): boolean {
     return this.#reportsCalls && this.#callLogCount < maxCallLogs
   }

@@ -19,6 +19,8 @@ export type Recorder = {
   end(end: RunEnd): void
   /** Precedes each call into the program, so that a watchdog can distinguish a hung program from a slow one. */
   heartbeat(node: string, activity: string, at: number): void
+  /** Precedes the observer's read, which follows a call and may hang too. */
+  beforeRead?(node: string, activity: string, at: number): void
 }
 
 export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; runEnd: RunEnd | undefined } {

@@ -3,6 +3,7 @@ import {
   createCutoffEnd,
   type DropReason,
   getHandlerLabel,
+  getObserverReadLabel,
   type RunEnd,
   startupLabel,
   timerLabel,
@@ -18,6 +19,7 @@ import * as events from './events.ts'
 import type { FaultContext } from './faults.ts'
 import { SimNetwork } from './network.ts'
 import { type SimContext, SimNode } from './node.ts'
+import type { Observation } from './observer.ts'
 import { type PlanExtension, PlanScheduler } from './plan-scheduler.ts'
 import { type NodeProgram, RunAborted, type UncaughtError } from './program.ts'
 import type { Recorder, UntimedEvent } from './recorder.ts'
@@ -41,6 +43,8 @@ export class Simulation implements SimContext {
   readonly #services: MaelstromServices
   readonly #scheduler: PlanScheduler
   readonly #deliveries = new PendingDeliveries(this.#queue, (sent, reason) => this.#drop(sent, reason))
+  /** Undefined if the plan has no observer. */
+  readonly #readLabel: string | undefined
   #nextMessageId = 0
   #end: RunEnd | undefined
   #activity = startupLabel
@@ -51,6 +55,7 @@ export class Simulation implements SimContext {
     this.plan = plan
     this.program = program
     this.#recorder = recorder
+    this.#readLabel = plan.observe && getObserverReadLabel(plan.observe.request.type)
     this.#budget = new ResourceBudget(plan)
     this.maxMessageBytes = this.#budget.maxMessageBytes
     this.#network = new SimNetwork(plan)
@@ -186,7 +191,7 @@ export class Simulation implements SimContext {
       run()
       node.drainMicrotasks()
       if (this.#end !== undefined) return
-      for (const observation of node.observe()) {
+      for (const observation of this.#observe(node)) {
         const causeId = cause.resolveId()
         this.#recorder.record(events.createObservationEvent(observation, node.id, causeId, this.#nowMs))
         const exceeded = this.#budget.countObservation(observation)
@@ -196,6 +201,16 @@ export class Simulation implements SimContext {
     } catch (error) {
       if (!(error instanceof RunAborted)) throw error
     }
+  }
+
+  #observe(node: SimNode): Observation[] {
+    if (this.#readLabel === undefined) return []
+    const activity = this.#activity
+    this.#activity = this.#readLabel
+    this.#recorder.beforeRead?.(node.id, this.#readLabel, this.#nowMs)
+    const observations = node.observe()
+    this.#activity = activity
+    return observations
   }
 
   // SimContext implementation
@@ -231,7 +246,10 @@ export class Simulation implements SimContext {
   }
 
   onError(node: SimNode, { during, error, stack }: UncaughtError): void {
-    this.#finish({ kind: 'threw', at: this.#nowMs, node: node.id, while: during, error, stack })
+    const readType = this.#activity === this.#readLabel ? this.plan.observe?.request.type : undefined
+    const isInRead = readType !== undefined && during === getHandlerLabel(readType)
+    const label = isInRead ? this.#activity : during
+    this.#finish({ kind: 'threw', at: this.#nowMs, node: node.id, while: label, error, stack })
   }
 
   onInvalidProgram(detail: string): void {

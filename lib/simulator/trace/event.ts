@@ -137,6 +137,9 @@ export const timerLabel = 'a timer'
 /** The observer's read of a node's state. Only a code recording has it, and only if that read threw. */
 export const observerLabel = 'the observer'
 export const getHandlerLabel = (messageType: string) => `the handler of "${messageType}"`
+/** The observer's request isn't in the trace, so its label must differ from that of a client's read. */
+export const getObserverReadLabel = (messageType: string) =>
+  `${getHandlerLabel(messageType)} (the workbench's own read)`
 
 /**
  * Stands in for a handler's name in an unhandled rejection.

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { protocolViolation } from '../../../lib/simulator/protocol/parse-line.ts'
-import { getHandlerLabel, unhandledRejectionLabel } from '../../../lib/simulator/trace/event.ts'
+import {
+  getHandlerLabel,
+  getObserverReadLabel,
+  unhandledRejectionLabel,
+} from '../../../lib/simulator/trace/event.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
 import { atLine, evalBlocked, inBroadcast, inHandler } from './attacks.ts'
 import { getLogs, setUpHarness } from './harness.ts'
 
 const harness = await setUpHarness()
 
-const inRead = { node: 'n1', while: getHandlerLabel('read') }
+const inRead = { node: 'n1', while: getObserverReadLabel('read') }
 
 async function expectFailure(program: string, expected: object): Promise<void> {
   expect((await harness.grade(program)).failure).toMatchObject(expected)
@@ -141,7 +145,12 @@ describe('failures at the realm boundary are attributed to the program', () => {
 
   it('a throwing getter on a reply', async () => {
     const program = inHandler('').replace("type: 'read_ok'", `get type() { throw new Error('in a getter') }`)
-    await expectFailure(program, { ...inRead, ...atLine(4), error: 'Error: in a getter' })
+    await expectFailure(program, {
+      node: 'n1',
+      while: getHandlerLabel('read'),
+      ...atLine(4),
+      error: 'Error: in a getter',
+    })
   })
 
   it('a rejected promise whose prototype crashes the runner', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Message, Node } from '../../../lib/simulator/node/api.ts'
-import { getHandlerLabel } from '../../../lib/simulator/trace/event.ts'
+import { getObserverReadLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, eventsOfKind, read, request, simulateProgram } from '../../support/run.ts'
@@ -185,7 +185,7 @@ describe('an observer query', () => {
       kind: 'threw',
       at: 0,
       node: 'n1',
-      while: getHandlerLabel('read'),
+      while: getObserverReadLabel('read'),
       error: 'TypeError: oops',
     })
   })
