@@ -81,7 +81,10 @@ function findStandIn(
   const loss = step.kind === 'missing' ? findLoss(node, step, subject, calls) : undefined
   if (loss) return loss
   const own = calls.callsOf(node).filter(({ lines }) => lines.length > 0)
-  const previous = earlier.findLast((call) => call?.node === node)
+  // An exchange's calls are shown anyway.
+  const previous =
+    earlier.findLast((call, index) => call?.node === node && !subject.steps[index]?.showsCode) ??
+    earlier.findLast((call) => call?.node === node)
   // At the deadline, the timers have already had their chance.
   const from = step.at === subject.endsAt && step.link && previous ? previous.at : step.at
   const servesOtherLink = (call: RecordedCall) => {

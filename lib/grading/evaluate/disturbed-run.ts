@@ -1,11 +1,11 @@
 // A stdin/stdout node gets the observer's reads as ordinary input. If any input restarts one of its timers, as with
 // `time.After` in a `select`, our reads can postpone its gossip forever. Go doesn't show its timers, so this takes an experiment.
 
-import { checkFinalReads } from '../../rules/checks/final-reads.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { listReadRequests, type Plan, type PlannedOperation } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, type FailedCheck, type FailingRun, isConvergenceRule } from './evaluate.ts'
+import { checkFinalReads } from './final-reads.ts'
 import { type ProgramUnderTest, runAndCheck } from './run-and-check.ts'
 import { removeObserver } from './unobserved-runs.ts'
 

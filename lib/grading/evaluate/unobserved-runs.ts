@@ -1,10 +1,10 @@
 // A stdin/stdout node gets the observer's reads as ordinary input, and may set timers for them. So it could converge only
 // because it's being read. Nothing in an observed run shows that, so a few runs are repeated without the observer.
 
-import { checkFinalReads } from '../../rules/checks/final-reads.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { FailingRun } from './evaluate.ts'
+import { checkFinalReads } from './final-reads.ts'
 import { type ProgramUnderTest, runAndCheckAll } from './run-and-check.ts'
 
 /** A timer that is only a little too slow meets most deadlines by luck, so one or two runs aren't enough. */

@@ -14,9 +14,12 @@ import { buildScenarioPlan } from '../../support/task-grading.ts'
 const harness = await setUpHarness()
 
 /** Explains a small failing run. `handled` has each message whose handler's code is shown, and `arrows` each one that's drawn. */
-async function explain(name: string, overrides: Partial<Plan> & { scenario: string }) {
+async function explain(
+  name: string,
+  overrides: Partial<Plan> & { scenario: string },
+  source = readProgram(name),
+) {
   const { task, grader } = await loadTask(name.slice(0, 3))
-  const source = readProgram(name)
   const { contract, observe, replicas } = buildScenarioPlan(grader, overrides.scenario, 1001)
   assert(observe && replicas)
   const plan = createPlan({ contract, observe, replicas, until: 7000, ...overrides })
@@ -77,13 +80,20 @@ it("opens on the node that stopped asking, although its peer's requests list the
 })
 
 it('shows one direction if only the node with the value sends requests', async () => {
-  const topology = { n1: ['n2'], n2: [] }
-  const { arrows, handled } = await explain('1.3-push-acks-never-stores', {
-    ...value,
-    topology,
-    allowsAnyLink: true,
-  })
+  const source = readProgram('1.3-push-acks-never-stores').replace('if (peer)', 'if (peer && seen.size > 0)')
+  const { arrows, handled } = await explain('1.3', value, source)
   expect([new Set(arrows), handled]).toEqual([new Set(['gossip n1>n2']), ['gossip n1>n2']])
+})
+
+it("doesn't take a node with nothing to push for one that stopped asking", async () => {
+  // Only n2 pushes, and only once. Acks list the values that they received.
+  const source = readProgram('1.3-push-acks-never-stores')
+    .replace('=> seen.has(value)', '=> !seen.has(value)')
+    .replace('let neighbors', 'let pushes = 0, neighbors')
+    .replace('if (peer)', "if (node.id === 'n2' && seen.size > 0 && pushes++ === 0)")
+  const operations = [broadcast(100, 'n2', 2222), broadcast(900, 'n1', 1111)]
+  const { opensOnNode } = await explain('1.3', { ...value, operations }, source)
+  expect(opensOnNode).toBe('n1')
 })
 
 it('shows the hop at which a late value waited longest, instead of the last one', async () => {

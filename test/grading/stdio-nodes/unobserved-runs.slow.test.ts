@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import { hasFailed } from '../../../lib/grading/evaluate/evaluate.ts'
+import { checkFinalReads } from '../../../lib/grading/evaluate/final-reads.ts'
 import { runAndCheckAll } from '../../../lib/grading/evaluate/run-and-check.ts'
 import { planUnobservedRuns } from '../../../lib/grading/evaluate/unobserved-runs.ts'
-import { checkFinalReads } from '../../../lib/rules/checks/final-reads.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { bundleOrThrow, loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
 

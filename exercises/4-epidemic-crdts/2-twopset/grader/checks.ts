@@ -176,15 +176,13 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
     return [notRemoved, step.note(deadline, customEncodingNote)]
   const reordered = findReorderedRemoval(run, value, removal, node)
   if (reordered) return describeReorderedRemoval(node, value, reordered)
-  const since = removal.sent.deliveries[0]
-  const exchanges = since
-    ? explainByExchanges(run, { from: removal.node, to: node, since, until: deadline })
-    : []
-  if (exchanges.length > 0) return exchanges
   const mentions = received.filter(({ event }) => containsValue(event.body, value))
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
-  if (lastMention?.deliveries[0])
-    return [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
   const text = `${removal.node}'s removal of ${label} hadn't reached ${node}.`
-  return [step.missing(deadline, text, { node: removal.node, link: { from: removal.node, to: node }, value })]
+  const link = { from: removal.node, to: node }
+  const asPush = lastMention?.deliveries[0]
+    ? [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
+    : [step.missing(deadline, text, { node: removal.node, link, value })]
+  const since = removal.sent.deliveries[0] ?? removal.sent.event
+  return explainByExchanges(run, { ...link, since, until: deadline }, asPush)
 }

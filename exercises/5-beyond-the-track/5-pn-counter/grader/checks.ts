@@ -102,9 +102,7 @@ function* keepsTotal(run: Run, deadline: number, endsAt: number) {
     const since = adds.findLast((add) => add.node !== node)?.sent.deliveries[0]
     // A later change from a peer is a wrong merge, and not a missed count.
     const hasMissedAdd = since && (change.trigger.kind !== 'node' || change.event.id < since.id)
-    const exchanges = hasMissedAdd
-      ? explainByExchanges(run, { from: since.dest, to: node, since, until: at })
-      : []
+    const asPush = lastMessage ? [step.sent(lastMessage)] : []
     const addsClause = adds.length === 1 ? 'the only add was' : `the adds (${listDeltas(adds)}) sum to`
     yield fail({
       reason: 'wrong-total',
@@ -119,7 +117,9 @@ function* keepsTotal(run: Run, deadline: number, endsAt: number) {
           .filter((fault) => fault.at < endsAt)
           .slice(-2)
           .map(step.fault),
-        ...(exchanges.length > 0 ? exchanges : [lastMessage && step.sent(lastMessage)]),
+        ...(hasMissedAdd
+          ? explainByExchanges(run, { from: since.dest, to: node, since, until: at }, asPush)
+          : asPush),
         step.missing(at, `${node}'s value should have been ${total} by now.`, { node }),
       ],
     })

@@ -167,17 +167,16 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
 
 function explainMissedRemoval(run: Run, divergence: Divergence, node: string, deadline: number) {
   const { element, others } = divergence
+  const asPush =
+    describeLastChance(run, divergence, node, deadline) ?? describeUnsentRemoval(run, element, node, deadline)
   const removals = element.changes.filter(
     (change) => change.kind === 'forget' && others.includes(change.node) && change.at <= deadline,
   )
-  for (const since of removals.toReversed()) {
-    const steps = explainByExchanges(run, { from: since.node, to: node, since, until: deadline })
-    if (steps.length > 0) return steps
-  }
-  return [
-    describeLastChance(run, divergence, node, deadline) ??
-      describeUnsentRemoval(run, element, node, deadline),
-  ]
+  const since = removals.findLast((removal) => removal.node === asPush?.link?.from) ?? removals[0]
+  const steps = asPush ? [asPush] : []
+  return since
+    ? explainByExchanges(run, { from: since.node, to: node, since, until: deadline }, steps)
+    : steps
 }
 
 /** The last message that `node` got from a peer that had already dropped the element. It either lacked the removal, or was ignored. */

@@ -1,6 +1,7 @@
 // A request that lists values may be a push, or a pull that says what its sender has. Both can leave the same trace, with
 // the bug at opposite ends. So a report shows what each node asked of the other, and doesn't say which one is wrong.
 
+import { groupBy } from '../../../common/collections.ts'
 import { formatValue } from '../../../common/format.ts'
 import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
@@ -32,7 +33,7 @@ export type Exchanges = {
   ofLacker: Exchange | undefined
   /** Set if that node stopped asking, or never asked. `ofLacker` is then its last exchange, if a message of it was lost. */
   silence?: { type: string; lastAt: number | undefined }
-  /** Whether its requests get more than a bare ack. */
+  /** Whether its requests get more than an ack. */
   isAnswered: boolean
 }
 
@@ -50,8 +51,14 @@ const indexTraffic = memoizePerRun((run: Run) => {
     if (trigger.message && trigger.from === message.event.dest && !responses.has(trigger.message))
       responses.set(trigger.message, message)
   }
-  for (const [request, response] of responses)
-    if (hasPayload(response)) answeredTypes.add(request.event.body.type)
+  // An ack may list what it received. That shows when only the requests of its type ever make a node store something.
+  const informative = new Set(run.events('learn').map((learn) => run.triggerOf(learn).message))
+  const byType = groupBy([...responses], ([request]) => request.event.body.type)
+  for (const [type, pairs] of byType) {
+    const hasPushed = pairs.some(([request]) => informative.has(request))
+    if (pairs.some(([, response]) => (hasPushed ? informative.has(response) : hasPayload(response))))
+      answeredTypes.add(type)
+  }
   return { responses, timerTypes, answeredTypes }
 })
 
@@ -87,7 +94,14 @@ export function findExchanges(run: Run, gap: Gap): Exchanges | undefined {
   // The last request is still in flight.
   if (last && isAfter(last.event, since) && !wasLost) return undefined
   const silence = { type: (last ?? example).event.body.type, lastAt: last?.event.at }
-  return { ofHolder, ofLacker: wasLost ? lastExchange : undefined, isAnswered: true, silence }
+  // Without an exchange to set it against, the holder's matters only if it had the value.
+  const isRelevant = wasLost || ofHolder?.some((message) => offersValue(gap, message))
+  return {
+    ofHolder: isRelevant ? ofHolder : undefined,
+    ofLacker: wasLost ? lastExchange : undefined,
+    isAnswered: true,
+    silence,
+  }
 }
 
 function followRequest(run: Run, request: SentMessage): Exchange {
@@ -127,7 +141,10 @@ function findLastExchange(run: Run, gap: Gap, requests: SentMessage[]): Exchange
 const offersValue = ({ from, value }: Gap, { event }: SentMessage) =>
   value !== undefined && event.src === from && containsValue(event.body, value)
 
-/** Draws the exchanges. The cause only chooses the code to open on, because the code of every message is shown with it. */
+/**
+ * Draws the exchanges. The cause only chooses the code to open on, because the code of every message is shown with it.
+ * There's none if no message has the value, and no request is answered.
+ */
 export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Step[] {
   const { from, to, until, value } = gap
   const { ofHolder, ofLacker, isAnswered, silence } = exchanges
@@ -136,13 +153,11 @@ export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Ste
   const lastOffers = shown.map((exchange) => exchange.findLast(({ event }) => event.src === from))
   const carriers = messages.filter((message) => offersValue(gap, message) && hasArrived(message))
   const carryingResponse = carriers.find((message) => !shown.some(([request]) => request === message))
-  const lead = silence ? undefined : (carryingResponse ?? (isAnswered ? ofLacker?.[0] : ofHolder?.[0]))
+  const lead = silence ? undefined : (carryingResponse ?? (isAnswered ? ofLacker?.[0] : carriers[0]))
   const isBothWays = shown.length === 2
 
   const steps = messages.map((message): Step => {
-    // An unanswered request without the value leads with the timer that built it.
-    const leadsWithSend = message === lead && !isAnswered && !carriers.includes(message)
-    let described = leadsWithSend ? step.sent(message) : step.received(message)
+    let described = step.received(message)
     const isCaptioned = carriers.includes(message) || (isBothWays && !silence && lastOffers.includes(message))
     if (value !== undefined && isCaptioned) {
       const subject = `${from}'s ${formatValue(message.event.body.type)}`
@@ -164,8 +179,26 @@ export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Ste
   return [...steps, step.cause(step.missing(at, text, { node: to, link: { from: to, to: from }, value }))]
 }
 
-/** `describeExchanges`, for something that messages don't show, such as a removal or a count. Empty if there are none. */
-export function explainByExchanges(run: Run, gap: Omit<Gap, 'value'>): Step[] {
+/**
+ * `describeExchanges`, for something that messages don't show, such as a removal or a count. Unless requests are answered,
+ * it keeps `asPush`, the steps that explain the gap if nodes push.
+ */
+export function explainByExchanges(run: Run, gap: Omit<Gap, 'value'>, asPush: Step[]): Step[] {
   const exchanges = findExchanges(run, gap)
-  return exchanges ? describeExchanges(run, gap, exchanges) : []
+  if (exchanges === undefined) return asPush
+  const steps = describeExchanges(run, gap, exchanges)
+  if (exchanges.isAnswered) return steps
+  const isSameMessage = (a: Step, b: Step) => getMessageId(run, a) === getMessageId(run, b)
+  return [
+    ...steps.filter((drawn) => !asPush.some((other) => isSameMessage(drawn, other))),
+    ...asPush.map(
+      (other): Step =>
+        steps.some((drawn) => isSameMessage(drawn, other)) ? { ...other, showsCode: true } : other,
+    ),
+  ]
+}
+
+function getMessageId({ trace }: Run, { eventId = -1 }: Step): number | undefined {
+  const event = trace.events[eventId]
+  return event && 'message' in event ? event.message : undefined
 }

@@ -1,7 +1,7 @@
 import { maxBy, pairwise } from '../../../common/collections.ts'
 import { formatTime, formatValue } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { containsValue, type Operation, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { findRoute } from '../rounds/pace.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
@@ -51,12 +51,15 @@ function describeWait(run: Run, { since, arrival }: Hop, write: Operation, deadl
     .forwards({ from: src, type: body.type })
     .filter(({ event }) => event.id < id && isAfter(event, since))
   const previous =
+    earlier.findLast(({ event }) => event.dest === dest && containsValue(event.body, value)) ??
     earlier.findLast(({ event }) => event.dest === dest) ??
     earlier.findLast((request) => request.event.at < deadline && (isLost(request) || isLost(request.reply)))
   const text = `${formatValue(value)} waited at ${since.node} for ${formatTime(arrival.at - since.at)} before it reached ${arrival.node}.`
   return [
     ...(since.node === write.node ? [] : [describeArrival(run, since)]),
-    ...[previous, previous?.reply].flatMap((message) => (message ? step.sent(message) : [])),
+    ...[previous, previous?.reply].flatMap((message) =>
+      message ? step.sent(message, containsValue(message.event.body, value) ? value : undefined) : [],
+    ),
     step.missing(Math.min(at, deadline), text, { node: src, link: { from: src, to: dest }, value }),
     ...(first === delivered ? [] : [step.received(first)]),
     describeArrival(run, arrival),

@@ -153,9 +153,9 @@ function describeRequests(run: Run, link: StalledLink, history: LinkHistory): St
     ...(recovery ? [describeRecovery(run, recovery)] : []),
     ...describeExchanges(run, gap, exchanges),
   ]
-  const at = Math.max(...steps.map((other) => other.at))
-  if (link.isEncoded) return [...steps, step.note(at, customEncodingNote)]
-  if (exchanges.ofHolder || exchanges.silence) return steps
+  const at = exchanges.ofHolder ? history.retryableAt : Math.max(...steps.map((other) => other.at))
+  if (link.isEncoded) return [...steps, describeEncodedSends(run, link, at)]
+  if (exchanges.silence || (exchanges.isAnswered && exchanges.ofHolder)) return steps
   const text = describeUnsent(run, link, history) + describeBatches(run, link, lastId)
   return [...steps, step.missing(at, text, toSubject(link))]
 }

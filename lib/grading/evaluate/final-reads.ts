@@ -2,15 +2,15 @@
 
 import { groupBy } from '../../common/collections.ts'
 import { formatTime, formatValue } from '../../common/format.ts'
+import { type Finding, fail, failRequest, holds, skip } from '../../rules/checks/finding.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import { step } from '../../rules/checks/steps.ts'
+import { sumDeltas } from '../../rules/checks/store/counter.ts'
+import { findUnremovedWrites } from '../../rules/checks/values/set-workload.ts'
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
 import { faultTimeFields, type ObserverConfig, selectPart } from '../../simulator/trace/plan.ts'
 import { containsValue, isAcknowledged, type Operation } from '../../simulator/trace/trace-index.ts'
-import { type Finding, fail, failRequest, holds, skip } from './finding.ts'
-import type { Run } from './run.ts'
-import { step } from './steps.ts'
-import { sumDeltas } from './store/counter.ts'
-import { findUnremovedWrites } from './values/set-workload.ts'
 
 /** Requires the live nodes' last reads to agree, and to have the acknowledged writes, if those came after the deadline for convergence. */
 export function checkFinalReads(run: Run): Finding {
