@@ -28,8 +28,10 @@ export function buildExcerpts(
   { handlers, others }: ExchangeCalls = { handlers: [], others: [] },
 ): CallExcerpt[] {
   const blamed = failing && paired.includes(failing) ? listBlamedLines(failing, subject, calls) : []
+  // A related call from outside the exchanges, such as the client's write, comes last.
+  const leading = paired.filter((call, index) => index === 0 || others.includes(call))
   const seen = new Set<string>()
-  return [...new Set([...paired.slice(0, 1), ...handlers, ...others, ...paired])].flatMap((call) => {
+  return [...new Set([...leading, ...handlers, ...others, ...paired])].flatMap((call) => {
     const excerpt = buildExcerpt(call, blamed, subject, calls)
     const handler =
       handlers.includes(call) && excerpt?.functions.find(({ lines }) => lines.some(({ hasRun }) => hasRun))
