@@ -17,29 +17,36 @@ const maxNotesPerLine = 4
 const maxFunctionLines = 300
 
 /**
- * Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. The exception
- * is the handler of an exchange's request, which has other values on each node.
+ * Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. An exchange
+ * repeats one if other lines of it ran, and repeats its requests' handler, which has other values on each node.
  */
 export function buildExcerpts(
   paired: RecordedCall[],
   failing: RecordedCall | undefined,
   subject: Subject,
   calls: CallIndex,
-  { handlers, others }: ExchangeCalls = { handlers: [], others: [] },
+  exchange: ExchangeCalls = { handlers: [], all: [] },
 ): CallExcerpt[] {
   const blamed = failing && paired.includes(failing) ? listBlamedLines(failing, subject, calls) : []
   // A related call from outside the exchanges, such as the client's write, comes last.
-  const leading = paired.filter((call, index) => index === 0 || others.includes(call))
+  const leading = paired.filter((call, index) => index === 0 || exchange.all.includes(call))
   const seen = new Set<string>()
-  return [...new Set([...leading, ...handlers, ...others, ...paired])].flatMap((call) => {
+  const marked = new Set<string>()
+  return [...new Set([...leading, ...exchange.all, ...paired])].flatMap((call) => {
     const excerpt = buildExcerpt(call, blamed, subject, calls)
     const handler =
-      handlers.includes(call) && excerpt?.functions.find(({ lines }) => lines.some(({ hasRun }) => hasRun))
-    const functions = excerpt?.functions.filter((code) => code === handler || !seen.has(identify(code))) ?? []
+      exchange.handlers.includes(call) && excerpt?.functions.find((code) => listMarks(code).length > 0)
+    const isRepeated = (code: ExcerptFunction) =>
+      code === handler || (exchange.all.includes(call) && listMarks(code).some((mark) => !marked.has(mark)))
+    const functions = excerpt?.functions.filter((code) => !seen.has(identify(code)) || isRepeated(code)) ?? []
     for (const code of functions) seen.add(identify(code))
+    for (const mark of functions.flatMap(listMarks)) marked.add(mark)
     return excerpt && functions.length > 0 ? { ...excerpt, functions } : []
   })
 }
+
+const listMarks = ({ file, lines }: ExcerptFunction) =>
+  lines.flatMap(({ line, hasRun }) => (hasRun ? `${file}:${line}` : []))
 
 /** Where the blamed event happened: the call's handler, and the lines that threw, sent the message or changed the value. */
 function listBlamedLines(call: RecordedCall, subject: Subject, calls: CallIndex): IndexedLine[] {

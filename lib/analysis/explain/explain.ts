@@ -7,7 +7,6 @@ import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { RecordedCall, RecordedCode, RecordingLimit } from '../../runtime/program/code-recording.ts'
-import { toMicros } from '../../simulator/cluster/event-queue.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { CallIndex } from './calls.ts'
@@ -124,7 +123,7 @@ function addCode(
     if (calls.isIdleTimer(failing)) addEvent(calls.findInputs(failing)[0]?.call)
   }
   addEvent(findTimeout(entries, subject, calls))
-  insertPendingTimer(entries, cited, subject, calls)
+  insertPendingTimer(entries, subject, calls)
 
   const described = entries.map((entry): Entry => {
     const { own, shown, event } = entry
@@ -162,18 +161,11 @@ function insertCall(entries: Entry[], call: RecordedCall, subject: Subject, call
  * A node that failed to act may have been waiting for a timer that wasn't due until after the deadline. The trace has no
  * event for setting a timer, so a check can't cite it.
  */
-function insertPendingTimer(
-  entries: Entry[],
-  cited: RecordedCall[],
-  { cause, failsAt }: Subject,
-  calls: CallIndex,
-): void {
+function insertPendingTimer(entries: Entry[], { cause, failsAt }: Subject, calls: CallIndex): void {
   if (cause?.kind !== 'missing' || cause.node === undefined) return
-  const timer = calls.timersOf(cause.node).findLast(({ setBy, delayMs, canceled, firings }) => {
+  const timer = calls.timersOf(cause.node).findLast(({ setBy, delayMs, canceled }) => {
     const endsAt = Math.min(setBy.at + delayMs, canceled?.call.at ?? Infinity)
-    // A late value's wait may end before the deadline.
-    const endedWait = toMicros(endsAt) === toMicros(cause.at) && !firings.some((call) => cited.includes(call))
-    return setBy.at < failsAt && (failsAt < endsAt || endedWait) && entries.some(({ own }) => own === setBy)
+    return setBy.at < failsAt && failsAt < endsAt && entries.some(({ own }) => own === setBy)
   })
   if (timer === undefined) return
   const { setBy, delayMs, line } = timer

@@ -1,6 +1,7 @@
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { isClient, isHeader } from '../../simulator/protocol/message.ts'
 import { startupLabel, type TraceEvent } from '../../simulator/trace/event.ts'
+import type { SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { CallIndex } from './calls.ts'
 import { editsOtherLink, findDiscardedReply, removesSubject, type Subject } from './subject.ts'
 import { findThrowSite } from './throw-site.ts'
@@ -29,8 +30,8 @@ export function pairCall(
     : [call, related]
 }
 
-/** The code of a failure that has an exchange in each direction: the two requests' handlers, and the calls around them. */
-export type ExchangeCalls = { handlers: RecordedCall[]; others: RecordedCall[] }
+/** The code of a failure that has an exchange in each direction: the two requests' handlers, and all the calls in order. */
+export type ExchangeCalls = { handlers: RecordedCall[]; all: RecordedCall[] }
 
 export function listExchangeCalls(
   failing: RecordedCall,
@@ -45,16 +46,14 @@ export function listExchangeCalls(
   const requests = messages.filter(
     (message) => !message.isReply && !messages.some((other) => other === run.triggerOf(message).message),
   )
-  // A function appears only once, so it has the values of the node that called `failing`.
-  const sender = messages.length > 0 ? calls.messageOf(failing) : undefined
   const toCalls = (events: (TraceEvent | undefined)[]) => events.flatMap((event) => calls.callOf(event) ?? [])
+  const toHandlers = (handled: SentMessage[]) => toCalls(handled.map(({ deliveries }) => deliveries[0]))
+  const responses = messages.filter((message) => !requests.includes(message))
+  // Of two calls that ran the same lines, only the first is shown. So the node that called `failing` goes first.
+  const sends = messages.length > 0 ? [calls.messageOf(failing), ...requests.map(({ event }) => event)] : []
   return {
-    handlers: toCalls(requests.map(({ deliveries }) => deliveries[0])),
-    others: toCalls([
-      sender,
-      ...requests.map(({ event }) => event),
-      ...messages.map(({ deliveries }) => deliveries[0]),
-    ]),
+    handlers: toHandlers(requests),
+    all: [...toHandlers(responses), ...toHandlers(requests), ...toCalls(sends)],
   }
 }
 

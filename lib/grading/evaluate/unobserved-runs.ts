@@ -71,6 +71,6 @@ export async function compareWithObserved(
   const message = `${finding.message} Of ${seeds} seeds, ${without} failed without its reads, and ${withReads} with them.`
   if (withReads > 0 || without < minFailures) return { run, finding: { ...finding, message } }
   const advice =
-    "The program worked only while it was being read. Don't let a read start, enable or speed up your gossip."
+    "The program worked only while it was being read. Don't rely on a read to start or speed up anything."
   return { run, finding: { ...finding, reason: 'depends-on-reads', message: `${message} ${advice}` } }
 }

@@ -72,6 +72,14 @@ it.each([
   expect(handled).toEqual(expect.arrayContaining(bothWays(types[0])))
 })
 
+it.each([
+  ['4.2-shared-cursor', removal],
+  ['5.3-pull-tags', removal],
+  ['5.5-pull-versions', count],
+])('%s shows how the stale node handled its reply', async (name, plan) => {
+  expect((await explain(name, plan)).handled).toContain('pull_ok n1>n2')
+})
+
 it("opens on the node that stopped asking, although its peer's requests list the value", async () => {
   const deliveryDelays = { 'n2>n1#1': [] }
   const { arrows, opensOnNode } = await explain('1.3-pull-stuck-flag', { ...value, deliveryDelays })

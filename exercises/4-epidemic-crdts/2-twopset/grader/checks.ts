@@ -184,5 +184,5 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
     ? [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
     : [step.missing(deadline, text, { node: removal.node, link, value })]
   const since = removal.sent.deliveries[0] ?? removal.sent.event
-  return explainByExchanges(run, { ...link, since, until: deadline }, asPush)
+  return explainByExchanges(run, { ...link, since, until: deadline, element: value }, asPush)
 }

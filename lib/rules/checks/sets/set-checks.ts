@@ -175,7 +175,11 @@ function explainMissedRemoval(run: Run, divergence: Divergence, node: string, de
   const since = removals.findLast((removal) => removal.node === asPush?.link?.from) ?? removals[0]
   const steps = asPush ? [asPush] : []
   return since
-    ? explainByExchanges(run, { from: since.node, to: node, since, until: deadline }, steps)
+    ? explainByExchanges(
+        run,
+        { from: since.node, to: node, since, until: deadline, element: element.value },
+        steps,
+      )
     : steps
 }
 

@@ -21,6 +21,8 @@ import {
 /** `from` has something that `to` lacks. `value` is how that appears in messages, if it can be recognized there. */
 export type Gap = Pick<StalledLink, 'from' | 'to' | 'since' | 'until' | 'deadline' | 'reachableAt'> & {
   value?: Value | undefined
+  /** The element of a removal. A message that mentions it may carry its add instead, so it only chooses the code to open on. */
+  element?: Value | undefined
 }
 
 /** A request, and the messages with which the two nodes then answered each other. */
@@ -141,33 +143,57 @@ function findLastExchange(run: Run, gap: Gap, requests: SentMessage[]): Exchange
 const offersValue = ({ from, value }: Gap, { event }: SentMessage) =>
   value !== undefined && event.src === from && containsValue(event.body, value)
 
+const changedReads = (run: Run, message: SentMessage) =>
+  run.events('learn', 'forget').some((change) => run.triggerOf(change).message === message)
+
 /**
  * Draws the exchanges. The cause only chooses the code to open on, because the code of every message is shown with it.
  * There's none if no message has the value, and no request is answered.
  */
 export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Step[] {
-  const { from, to, until, value } = gap
+  const { from, to, until, value, element = value } = gap
   const { ofHolder, ofLacker, isAnswered, silence } = exchanges
   const shown = [ofLacker, ofHolder].filter((exchange) => exchange !== undefined)
-  const messages = shown.flat()
-  const lastOffers = shown.map((exchange) => exchange.findLast(({ event }) => event.src === from))
-  const carriers = messages.filter((message) => offersValue(gap, message) && hasArrived(message))
-  const carryingResponse = carriers.find((message) => !shown.some(([request]) => request === message))
-  const lead = silence ? undefined : (carryingResponse ?? (isAnswered ? ofLacker?.[0] : carriers[0]))
   const isBothWays = shown.length === 2
+  const isRequest = (message: SentMessage) => shown.some(([request]) => request === message)
+  const findLastOffer = (exchange?: Exchange) => exchange?.findLast(({ event }) => event.src === from)
+  const mentions = shown
+    .flat()
+    .filter((message) => offersValue({ ...gap, value: element }, message) && hasArrived(message))
+  const carriers = value === undefined ? [] : mentions
+  // This is the exchange that should have closed the gap, if nodes do what they seem to.
+  const main = (isAnswered ? ofLacker : ofHolder) ?? []
+  const lead =
+    mentions.find((message) => !isRequest(message) && (isAnswered || value !== undefined)) ??
+    (isAnswered ? ofLacker?.[0] : carriers[0])
 
-  const steps = messages.map((message): Step => {
-    let described = step.received(message)
-    const isCaptioned = carriers.includes(message) || (isBothWays && !silence && lastOffers.includes(message))
-    if (value !== undefined && isCaptioned) {
-      const subject = `${from}'s ${formatValue(message.event.body.type)}`
-      const text = carriers.includes(message)
-        ? `${subject} contained ${formatValue(value)}, and ${to} didn't store it.`
-        : `${subject} didn't contain ${formatValue(value)}.`
-      described = { ...described, text, value, restatesMessage: undefined }
+  function caption(message: SentMessage): string | undefined {
+    const subject = `${from}'s ${formatValue(message.event.body.type)}`
+    if (carriers.includes(message))
+      return `${subject} contained ${formatValue(value)}, and ${to} didn't store it.`
+    if (silence || !isBothWays) return undefined
+    if (value !== undefined)
+      return shown.map(findLastOffer).includes(message)
+        ? `${subject} didn't contain ${formatValue(value)}.`
+        : undefined
+    if (message !== findLastOffer(isAnswered ? ofLacker : ofHolder) || changedReads(run, message))
+      return undefined
+    const focus = element === undefined ? undefined : { value: element }
+    return `${step.received(message, undefined, focus).text} Its reads didn't change.`
+  }
+
+  const steps = shown.flat().map((message): Step => {
+    const text = caption(message)
+    // The other exchange's replies run the same code, on the other node.
+    const showsCode =
+      isRequest(message) || main.some((other) => other === message) || message.event.src === from
+    const described: Step = {
+      ...step.received(message),
+      ...(text !== undefined && { text, value, restatesMessage: undefined }),
+      ...(isBothWays && { isDecisive: true }),
+      ...(isBothWays && showsCode && { showsCode: true }),
     }
-    if (isBothWays) described = { ...step.decisive(described), showsCode: true }
-    return message === lead ? step.cause(described) : described
+    return message === lead && !silence ? step.cause(described) : described
   })
   if (silence === undefined) return steps
   const type = formatValue(silence.type)
@@ -193,7 +219,9 @@ export function explainByExchanges(run: Run, gap: Omit<Gap, 'value'>, asPush: St
     ...steps.filter((drawn) => !asPush.some((other) => isSameMessage(drawn, other))),
     ...asPush.map(
       (other): Step =>
-        steps.some((drawn) => isSameMessage(drawn, other)) ? { ...other, showsCode: true } : other,
+        steps.some((drawn) => isSameMessage(drawn, other))
+          ? { ...other, isDecisive: true, showsCode: true }
+          : other,
     ),
   ]
 }

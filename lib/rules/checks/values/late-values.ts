@@ -60,7 +60,7 @@ function describeWait(run: Run, { since, arrival }: Hop, write: Operation, deadl
     ...[previous, previous?.reply].flatMap((message) =>
       message ? step.sent(message, containsValue(message.event.body, value) ? value : undefined) : [],
     ),
-    step.missing(Math.min(at, deadline), text, { node: src, link: { from: src, to: dest }, value }),
+    { ...step.missing(at, text, { node: src, link: { from: src, to: dest }, value }), eventId: id },
     ...(first === delivered ? [] : [step.received(first)]),
     describeArrival(run, arrival),
   ]
