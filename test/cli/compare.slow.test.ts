@@ -154,16 +154,20 @@ describe('workbench compare', () => {
 
     it.each([
       ['spreading', 'fault-free', 'medianMs', ['tree', 'flood', 'gossip']],
+      ['spreading', 'restart', 'catchUpMs', ['gossip', 'hybrid']],
       ['spreading', 'partition', 'equalAgainMs', ['gossip', 'hybrid']],
       ['push-pull', 'fault-free', 'medianMs', ['push-pull', 'pull', 'push']],
       ['push-pull', 'loss', 'medianMs', ['push-pull', 'push', 'pull']],
+      ['push-pull', 'restart', 'catchUpMs', ['push-pull', 'push', 'pull']],
       ['anti-entropy', 'small-difference', 'bytesUntilEqual', ['buckets', 'digest', 'full state']],
       ['forwarding', 'fault-free', 'valuesLost', ['forever', 'once to 5', 'once to 2']],
+      ['forwarding', 'fault-free', 'messagesPerValue', ['forever', 'once to 2', 'once to 5']],
+      ['forwarding', 'fault-free', 'bytesPerValue', ['once to 2', 'once to 5', 'forever']],
       ['registry', 'fault-free', 'medianMs', ['registry', 'gossip']],
       ['registry', 'crash', 'valuesLost', ['gossip', 'registry']],
       ['registry', 'partition', 'equalAgainMs', ['registry', 'gossip']],
       ['crdt-sets', 'sequential', 'bytesPerMessage', ['2P-Set', 'OR-set', 'LWW-set']],
-      ['seats', 'fault-free', 'meanWaitMs', ['set', 'escrow', 'majority']],
+      ['seats', 'fault-free', 'meanWaitMs', ['G-Counter', 'escrow', 'majority']],
     ])('in %s, %s, %s rises through %j', (comparison, trial, id, names) => {
       expectAscending(select(comparison, trial, id, ...names))
     })
@@ -210,11 +214,11 @@ describe('workbench compare', () => {
     expect(await runJson('compare push-pull')).toEqual(comparisons.filter(({ slug }) => slug === 'push-pull'))
   })
 
-  it('shows that a CRDT set oversells during a partition, unlike quorums and escrow', () => {
-    const [set, majority, escrow] = ['set', 'majority', 'escrow'].map((name) =>
+  it('shows that a G-Counter oversells during a partition, unlike quorums and escrow', () => {
+    const [counter, majority, escrow] = ['G-Counter', 'majority', 'escrow'].map((name) =>
       findResult('seats', 'partition', name),
     )
-    expect(set?.oversold).toBeGreaterThan(0)
+    expect(counter?.oversold).toBeGreaterThan(0)
     expect([majority?.oversold, escrow?.oversold]).toEqual([0, 0])
     expect(escrow?.rejectedEarly).toBeLessThan(Number(majority?.rejectedEarly))
   })

@@ -16,11 +16,13 @@ const valueCount = 40
 const writes = { from: 100, everyMs: 50 }
 const latencyMs = 10
 const partition = { from: 1000, to: 4000 }
-const downtimeMs = 1000
 const settleMs = 2000
 /** The time allowed for repairs: long enough for any design with a repair mechanism to converge. */
 const repairMs = 5000
 const halfwayAt = writes.from + (valueCount / 2) * writes.everyMs
+const writesEndAt = writes.from + valueCount * writes.everyMs
+/** By the restart, every other node has every value, so the time to catch up is only the wait to be picked. */
+const downtime = { at: writesEndAt + 100, restartAt: writesEndAt + 800 }
 
 const plan = definePlans({
   ...broadcastDefaults,
@@ -105,15 +107,17 @@ const comparison: Comparison = {
     },
     {
       name: 'restart',
-      title: `The same node crashes and restarts ${downtimeMs / 1000} s later with empty state.`,
+      title: 'After the last value, the same node crashes and restarts with empty state.',
       explanation:
-        'The flood and the tree send each value once, ' +
-        'so the node never gets the values that it lost or missed. ' +
-        'The other two refill it once a peer picks it, ' +
-        "but gossip's time also includes spreading the last write, which the hybrid's tree does quickly.",
+        'The flood and the tree send each value once, so the node never gets its values back. ' +
+        'The other two refill it once a peer picks it. ' +
+        "The hybrid gossips at a tenth of the rate, so its node waits longer, and its tree doesn't help.",
       plan: (seed) =>
-        buildPlan(seed, { faults: [{ ...crashInteriorNode(seed), restartAt: halfwayAt + downtimeMs }] }),
-      metrics: [metrics.lostValues, metrics.convergenceTime],
+        buildPlan(seed, {
+          faults: [{ ...crashInteriorNode(seed), ...downtime }],
+          until: downtime.restartAt + repairMs,
+        }),
+      metrics: [metrics.lostValues, metrics.catchUpTime],
     },
     {
       name: 'partition',

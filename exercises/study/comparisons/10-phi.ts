@@ -38,7 +38,6 @@ const metrics: ComparisonMetric[] = [
     legend:
       "Detects in: the mean time from the crash until a survivor's φ passes the threshold, calculated from its last reading.",
     unit: 'ms',
-    winnerLabel: 'fastest detection',
     measure: (run) => measureDetector(run).detectionMs,
   },
   {
@@ -46,7 +45,6 @@ const metrics: ComparisonMetric[] = [
     heading: 'false alarms per 1,000',
     legend: "False alarms: readings of a healthy peer's φ that were above the threshold.",
     unit: 'count',
-    winnerLabel: 'fewest false alarms',
     measure: (run) => 1000 * measureDetector(run).falseAlarms,
   },
 ]
@@ -65,7 +63,7 @@ const comparison: Comparison = {
   title: 'Phi accrual thresholds',
   question:
     'How long should a failure detector wait before it suspects a peer? ' +
-    `${nodeCount} nodes gossip heartbeats once a second, and one of them crashes.`,
+    `${nodeCount} nodes gossip heartbeats to one random peer a second, and one of them crashes.`,
   contenders: detectors.map(({ name, description, chooseWhen, price }) => ({
     name,
     program: 'solutions/5-beyond-the-track/2-phi-accrual/solution.ts',
@@ -76,7 +74,7 @@ const comparison: Comparison = {
   trials: [
     {
       name: 'no-loss',
-      title: 'No message loss.',
+      title: "No message loss. The mean gap between a peer's heartbeats is about 1.6 s.",
       explanation:
         "φ grows in proportion to a peer's silence, so a higher threshold takes longer to reach. " +
         'A healthy peer is sometimes silent for twice the mean gap, ' +

@@ -17,7 +17,6 @@ const everyMs = 147
 const latencyMs = 10
 const settleMs = 2000
 const downtimeMs = 200
-const restartCount = 10
 /** The extra 10 ms keep the restarted nodes' timers out of lockstep. */
 const restartEveryMs = 310
 const loss = 0.3
@@ -55,7 +54,7 @@ const comparison: Comparison = {
       name: 'pull',
       program: `${programDir}/pull.ts`,
       description: "requests the peer's full state",
-      chooseWhen: 'loss is rare, and you want to finish sooner than push, with fewer bytes than push-pull',
+      chooseWhen: 'loss is rare, and each node must control when it receives data',
       price: 'twice as many messages as push, and loss slows it the most',
     },
     {
@@ -90,19 +89,19 @@ const comparison: Comparison = {
     {
       name: 'restart',
       title:
-        `After the last value, ${restartCount} nodes restart in turn with empty state. ` +
+        'After the last value, each node restarts in turn with empty state. ' +
         "A restarted node's own first round comes a full interval later.",
       explanation:
         'With pull, a restarted node waits for its own first round, and with push, ' +
         'it waits until a peer picks it. ' +
         'Push-pull takes whichever comes first.',
       plan(seed) {
-        const victims = toShuffled(createRng(seed, 'crash'), nodes).slice(0, restartCount)
+        const victims = toShuffled(createRng(seed, 'crash'), nodes)
         const faults = victims.map((node, index) => {
           const at = lastWriteAt + 1505 + index * restartEveryMs
           return { kind: 'crash', node, at, restartAt: at + downtimeMs } as const
         })
-        return buildPlan(seed, { faults, lingerMs: 2500 + restartCount * restartEveryMs })
+        return buildPlan(seed, { faults, lingerMs: 2500 + nodes.length * restartEveryMs })
       },
       metrics: [metrics.lostValues, metrics.catchUpTime],
     },

@@ -99,7 +99,6 @@ const comparison: Comparison = {
           id: 'idleBytesPerNodeSecond',
           heading: 'in sync, bytes/node/s',
           unit: 'bytes',
-          winnerLabel: 'fewest bytes in sync',
           measure: (run) => measureTrafficRate(run, settledAt, divergeAt).bytes,
         },
         createBytesToConvergeMetric(divergeAt),

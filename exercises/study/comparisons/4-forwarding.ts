@@ -69,7 +69,7 @@ const comparison: Comparison = {
     {
       name: 'forever',
       program: periodic,
-      description: 'sends its state to two random peers every 100 ms',
+      description: 'sends all its values to two random peers every 100 ms',
       chooseWhen: 'every node must get every value',
       price: 'a delay of several rounds, and traffic that never stops',
     },
@@ -80,7 +80,8 @@ const comparison: Comparison = {
       title: `No message loss. Measured until ${lingerMs / 1000} s after the last value.`,
       explanation:
         'If nodes forward a value once, a node that none of them picks never gets it. ' +
-        'A higher fanout makes that rarer, but only further rounds give that node another chance.',
+        'A higher fanout only makes that rarer. ' +
+        '"Forever" sends the fewest messages but the most bytes, because each message has every value so far.',
       plan: (seed, contender) => buildPlan(seed, contender),
       metrics: trialMetrics,
     },

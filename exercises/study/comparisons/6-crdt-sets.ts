@@ -69,8 +69,7 @@ function buildPlan(
   return plan({ requests, skew, faults })
 }
 
-/** Has no winner, because whether an add or a remove should win depends on the application. */
-const { winnerLabel: _, ...removeWins } = {
+const removeWins = {
   ...missingElementsMetric('conflicts won by the remove', (run) =>
     findRequestedElements(run, 'add', phases.remove),
   ),
@@ -105,15 +104,15 @@ const comparison: Comparison = {
       name: 'LWW-set',
       program: `${taskDir}/references/lww-set.ts`,
       description: 'the operation with the latest timestamp wins',
-      chooseWhen: 'you need re-adds, and either outcome of a conflict is acceptable',
-      price: 'clocks decide conflicts, and each element keeps a timestamp',
+      chooseWhen: 'elements are re-added often, and either side may win a conflict',
+      price: 'clocks decide conflicts',
     },
     {
       name: 'OR-set',
       program: `${taskDir}/references/or-set.ts`,
       description: 'a remove cancels only the adds that its replica has observed',
       chooseWhen: 'an add must survive a concurrent remove, as in a shopping cart',
-      price: 'a unique tag for each add, and a record of the removed tags',
+      price: 'its state grows with every add, even of the same element',
     },
   ],
   trials: [
@@ -122,8 +121,8 @@ const comparison: Comparison = {
       title: `Clients remove ${removeCount} elements, then re-add ${reAddCount} of them. The replicas converge before each phase.`,
       explanation:
         "A 2P-Set's tombstone names the element, so it blocks every later add. " +
-        'The LWW-set and the OR-set tell a new add from an old one by a timestamp or a tag, ' +
-        'which makes their messages larger.',
+        'The LWW-set keeps one timestamp per element. ' +
+        "Our OR-set's tags are shorter, but it keeps one for every add, so it grows with each re-add.",
       plan: (seed) =>
         buildPlan(seed, (rng, values) => [
           ...buildPhase(rng, 'remove', phases.remove, values),

@@ -21,7 +21,6 @@ const metrics: ComparisonMetric[] = [
     heading: 'items lost',
     legend: 'Items lost: acknowledged, but missing from the final cart.',
     unit: 'count',
-    winnerLabel: 'fewest items lost',
     measure: (run) => tallyItems(run).lost.length,
   },
   {
@@ -89,7 +88,7 @@ const comparison: Comparison = {
         skewMs: 0,
       },
       'With more clients, more writes overlap. ' +
-        'The vectors also grow, because they have an entry for each client.',
+        'Messages grow mostly because the carts have more items. Our program sends a vector in both modes.',
     ),
     createTrial(
       'skewed',
@@ -98,9 +97,9 @@ const comparison: Comparison = {
         clients: 8,
         skewMs: 1000,
       },
-      'Skew can change which write wins, but the losses come from concurrent writes, ' +
-        'as the previous table shows. ' +
-        "Version vectors don't use clocks, so they keep the same siblings.",
+      'Skew adds few losses, because our program stamps a write later than the one that it replaces, as in 4.3. ' +
+        'With plain wall clocks, it would add more. ' +
+        "Version vectors don't use clocks.",
     ),
   ],
 }

@@ -25,7 +25,6 @@ const oversold: ComparisonMetric = {
   id: 'oversold',
   heading: 'oversold',
   unit: 'count',
-  winnerLabel: 'fewest seats oversold',
   measure: (run) => Math.max(0, findSales(run).length - seats),
 }
 
@@ -41,7 +40,6 @@ const rejectedEarly: ComparisonMetric = {
   heading: 'rejected early',
   legend: 'Rejected early: buyers who were turned away while seats remained.',
   unit: 'count',
-  winnerLabel: 'fewest rejections before selling out',
   measure: (run) => findEarlyRejections(run).length,
 }
 
@@ -50,7 +48,6 @@ const meanWait: ComparisonMetric = {
   heading: 'mean wait',
   legend: 'Mean wait: from request to reply, for the buyers who got a seat.',
   unit: 'ms',
-  winnerLabel: 'shortest wait',
   measure(run) {
     const waits = findSales(run).map(({ invokedAt, repliedAt }) => repliedAt - invokedAt)
     return waits.length === 0 ? null : mean(waits)
@@ -61,15 +58,15 @@ const metrics = [sold, oversold, rejectedEarly, meanWait]
 
 const comparison: Comparison = {
   slug: 'seats',
-  title: 'Merged set, majority, escrow',
+  title: 'G-Counter, majority, escrow',
   question:
     `How can ${nodes.length} nodes sell ${seats} seats without overselling? ` +
     `A buyer arrives at a random node every ${buyers.everyMs} ms, and latency is 5 to 20 ms.`,
   contenders: [
     {
-      name: 'set',
+      name: 'G-Counter',
       program: `${taskDir}/mistakes/sells-full-inventory.ts`,
-      description: 'replicates sales as a set and sells until its local copy is sold out',
+      description: 'gossips a count per node every 50 ms, and sells until the sum reaches the limit',
       chooseWhen: 'you can make up for overselling, as an airline does',
       price: "it doesn't enforce the limit",
     },
@@ -95,7 +92,7 @@ const comparison: Comparison = {
       explanation:
         'The majority design waits for other nodes before every sale, ' +
         'and escrow only when a node has used up its share. ' +
-        "The set never waits, so it's safe only if each node hears of the last sale before its next buyer " +
+        "The G-Counter never waits, so it's safe only if each node hears of the last sale before its next buyer " +
         'arrives.',
       plan: (seed) => buildPlan(seed),
       metrics,
@@ -104,7 +101,7 @@ const comparison: Comparison = {
       name: 'partition',
       title: `Two nodes are partitioned from the other three from ${partition.from / 1000} to ${partition.to / 1000} s.`,
       explanation:
-        'With the set, both sides sell the same remaining seats. ' +
+        'With the G-Counter, both sides sell the same remaining seats. ' +
         'The majority design can sell only on the larger side, while escrow sells on both, ' +
         'until a side has used up its share.',
       plan: (seed) => buildPlan(seed, [createHalvesFault(nodes, partition)]),

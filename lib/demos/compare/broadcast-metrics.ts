@@ -16,21 +16,18 @@ export const broadcastMetrics = {
     heading: 'messages/value',
     legend: 'Costs per value include idle rounds, so periodic gossip costs more per value at a lower load.',
     unit: 'count',
-    winnerLabel: 'fewest messages',
     measure: (run) => measureTraffic(run).messages / listAckedValues(run).length,
   },
   bytesPerValue: {
     id: 'bytesPerValue',
     heading: 'bytes/value',
     unit: 'bytes',
-    winnerLabel: 'fewest bytes',
     measure: (run) => measureTraffic(run).bytes / listAckedValues(run).length,
   },
   halfCoverageTime: {
     id: 'halfMs',
     heading: 'median to half',
     unit: 'ms',
-    winnerLabel: 'fastest to half the nodes',
     measure: (run) => summarizeLatency(run, { fraction: 0.5 }).medianMs,
   },
   medianLatency: {
@@ -38,14 +35,12 @@ export const broadcastMetrics = {
     heading: 'median to all',
     legend: 'Median to all: the median time for a value to reach every node.',
     unit: 'ms',
-    winnerLabel: 'lowest median latency',
     measure: (run) => summarizeLatency(run).medianMs,
   },
   maxLatency: {
     id: 'maxMs',
     heading: 'slowest to all',
     unit: 'ms',
-    winnerLabel: 'lowest maximum latency',
     measure: (run) => summarizeLatency(run).maxMs,
   },
   lostValues: {
@@ -53,7 +48,6 @@ export const broadcastMetrics = {
     heading: 'incomplete values',
     legend: 'Incomplete values: missing from at least one live node at the end.',
     unit: 'count',
-    winnerLabel: 'fewest incomplete values',
     measure: (run) => countIncompleteValues(run),
   },
   missingCopies: {
@@ -61,7 +55,6 @@ export const broadcastMetrics = {
     heading: 'copies missing',
     legend: 'Copies missing: one for each value that each node lacks.',
     unit: 'count',
-    winnerLabel: 'fewest copies missing',
     measure: (run) => findMissingCopies(run).flat().length,
   },
   convergenceTime: {
@@ -69,7 +62,6 @@ export const broadcastMetrics = {
     heading: 'time to converge',
     legend: 'Time to converge: from the last value or the end of the fault, whichever is later.',
     unit: 'ms',
-    winnerLabel: 'fastest convergence',
     measure: measureTimeToConverge,
   },
   catchUpTime: {
@@ -77,7 +69,6 @@ export const broadcastMetrics = {
     heading: 'mean time to catch up',
     legend: 'Time to catch up: from a restart until that node has every value again.',
     unit: 'ms',
-    winnerLabel: 'fastest to catch up',
     measure: measureTimeToCatchUp,
   },
 } satisfies { [name: string]: ComparisonMetric }
@@ -89,7 +80,6 @@ export function createBytesToConvergeMetric(from: number): ComparisonMetric {
     heading: 'bytes to converge',
     legend: 'Bytes to converge: all traffic during the time to converge.',
     unit: 'bytes',
-    winnerLabel: 'fewest bytes to converge',
     measure(run) {
       const ms = measureTimeToConverge(run, from)
       return ms === null ? null : measureTraffic(run, from, from + ms).bytes

@@ -75,8 +75,6 @@ export type ComparisonMetric = {
   unit: 'count' | 'bytes' | 'ms'
   /** Set if the metric is a fraction of this many nodes. It may then be too rare for an interval based on its variance. */
   population?: number
-  /** Labels the contender with the lowest value, such as "fewest messages". Omit it if lower isn't better. */
-  winnerLabel?: string
   /** Returns null if the measured event never happened. */
   measure(run: Run): number | null
 }

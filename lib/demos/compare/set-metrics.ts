@@ -10,7 +10,6 @@ export function lingeringElementsMetric(elements: (run: Run) => Value[]): Compar
     heading: 'still present after remove',
     legend: 'Still present after remove: counts only the elements that no client added again.',
     unit: 'count',
-    winnerLabel: 'fewest ineffective removes',
     measure: (run) =>
       elements(run).filter((element) => run.replicas.nodesMissing(element).length < run.liveNodes.length)
         .length,
@@ -23,7 +22,6 @@ export function missingElementsMetric(heading: string, elements: (run: Run) => V
     id: 'gone',
     heading,
     unit: 'count',
-    winnerLabel: 'fewest adds lost',
     measure: (run) => elements(run).filter((element) => run.replicas.nodesMissing(element).length > 0).length,
   }
 }
@@ -34,7 +32,6 @@ export function messageSizeMetric(from: number): ComparisonMetric {
     id: 'bytesPerMessage',
     heading: 'final bytes/message',
     unit: 'bytes',
-    winnerLabel: 'smallest messages',
     measure(run) {
       const { messages, bytes } = measureTraffic(run, from)
       return messages === 0 ? null : bytes / messages

@@ -16,10 +16,7 @@ export const compareCommand = {
     'Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. ' +
     'Each comparison runs on your machine. ' +
     'Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv, seats and phi, ' +
-    "which take a few seconds each, or demers, which repeats a paper's experiment on 1,000 nodes and takes longer. " +
-    'A table names its winners only if they differ from its lowest figures. ' +
-    'Designs within 5% tie. No winner is named if a lower-ranked design won a run, or if the lead could be chance. ' +
-    'Bytes depend on the encoding, so a lead in bytes counts only if the others send 50% more.',
+    "which take a few seconds each, or demers, which repeats a paper's experiment on 1,000 nodes and takes longer.",
   options: {
     mine: { flags: '--mine', help: "compare the broadcast programs and CRDTs that you've passed" },
     all,

@@ -1,5 +1,5 @@
 import { averageSamples } from '../../../common/collections.ts'
-import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../common/format.ts'
+import { formatDuration, formatMetric } from '../../../common/format.ts'
 import type {
   Comparison,
   ComparisonProgress,
@@ -7,7 +7,6 @@ import type {
   ComparisonTrialResult,
 } from '../../../demos/compare/comparison.ts'
 import { countRuns } from '../../../demos/compare/comparison.ts'
-import { findWinners, type Samples } from '../../../demos/compare/winners.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
@@ -84,11 +83,10 @@ function renderTrial(trial: ComparisonTrialResult, names: string[], style: Rende
       value: averageSamples(cell),
     })),
   }))
-  const remarks = [describeWinners(trial, names), explanation ?? ''].filter((text) => text !== '')
   return [
     ...wrapSimple(title, style.width),
     ...renderBarTable({ head, rows }, style),
-    ...remarks.flatMap((text) => wrapIndentedSimple('  ', text, style.width)),
+    ...(explanation ? wrapIndentedSimple('  ', explanation, style.width) : []),
     ...(chart === undefined
       ? []
       : [
@@ -99,39 +97,11 @@ function renderTrial(trial: ComparisonTrialResult, names: string[], style: Rende
   ]
 }
 
-function formatCell(samples: Samples, metric: Metric | undefined): string {
+function formatCell(samples: (number | null)[], metric: Metric | undefined): string {
   const mean = averageSamples(samples)
   if (mean !== null) return metric?.unit === 'ms' ? formatDuration(Math.round(mean)) : formatMetric(mean)
   const failures = samples.filter((sample) => sample === null).length
   return failures === samples.length ? 'never' : `never in ${failures} of ${samples.length}`
-}
-
-/** A contender that left values incomplete is ranked only on these metrics. */
-const lossMetrics = ['valuesLost', 'copiesMissing']
-
-/** For example, "Fewest messages: tree." Skips a metric that has no clear winner, or whose bars already show it. */
-function describeWinners({ metrics, rows, samples }: ComparisonTrialResult, names: string[]): string {
-  const lossColumn = metrics.findIndex(({ id }) => id === 'valuesLost')
-  const disqualified = names.filter((_, index) => (rows[index]?.[lossColumn] ?? 0) > 0)
-  const sentences = metrics.flatMap(({ winnerLabel, id, unit }, column) => {
-    if (winnerLabel === undefined) return []
-    const entries = names
-      .map((name, index) => ({ name, samples: samples[index]?.[column] ?? [] }))
-      .filter(({ name }) => lossMetrics.includes(id) || !disqualified.includes(name))
-    const winners = findWinners(entries, unit).map(({ name }) => name)
-    const means = rows.map((row) => row[column] ?? Infinity)
-    const lowest = names.filter((_, index) => means[index] === Math.min(...means))
-    const isNews = winners.length > 0 && winners.join() !== lowest.join()
-    return isNews ? [`${capitalize(winnerLabel)}: ${formatFullList(winners)}.`] : []
-  })
-  const needsNote = disqualified.length > 0 && sentences.length > 0
-  return [...sentences, ...(needsNote ? [describeDisqualified(disqualified)] : [])].join(' ')
-}
-
-const describeDisqualified = (disqualified: string[]) => {
-  const names = capitalize(formatFullList(disqualified))
-  const verb = disqualified.length === 1 ? 'is' : 'are'
-  return `${names} didn't deliver every value, and so ${verb} excluded from the other rankings.`
 }
 
 export function renderComparisonList(

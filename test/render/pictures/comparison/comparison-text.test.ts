@@ -7,13 +7,11 @@ const messages = {
   id: 'messages',
   heading: 'messages/value',
   unit: 'count',
-  winnerLabel: 'fewest messages',
 } as const
 const convergence = {
   id: 'convergence',
   heading: 'convergence',
   unit: 'ms',
-  winnerLabel: 'fastest convergence',
 } as const
 
 /** Gives every seed the same result. */
@@ -81,27 +79,14 @@ describe('renderComparison', () => {
     ])
   })
 
-  it('explains a table, and names no winner that its bars show', () => {
+  it('explains a table', () => {
     const lines = render(80)
     expect(lines[lines.indexOf('No faults.') + 5]).toBe('  A tree sends one message per node.')
   })
 
-  it('names the winners if one of them lacks the lowest figure', () => {
-    const trial = withSamples({
-      name: 'tie',
-      title: 'Tie.',
-      metrics: [messages],
-      rows: [[100], [200], [102]],
-    })
-    expect(renderComparison({ ...result, trials: [trial] }, plainStyle(80))).toContain(
-      '  Fewest messages: tree and hybrid.',
-    )
-  })
-
-  it('prints "never" for missing results and no winner if all tie', () => {
+  it('prints "never" for missing results', () => {
     const lines = render(80)
     expect(lines.filter((line) => / {2}never$/.test(line))).toHaveLength(3)
-    expect(lines.slice(lines.indexOf('Total loss.')).filter((line) => line.includes('Fastest'))).toEqual([])
   })
 
   it('ends with two lines on the method, and then the decision', () => {
