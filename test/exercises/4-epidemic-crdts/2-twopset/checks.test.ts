@@ -88,6 +88,7 @@ describe('removal checks', () => {
       steps: [
         { at: 1010, node: 'n1' },
         { kind: 'deliver', node: 'n2' },
+        { kind: 'deliver', node: 'n1' },
         { kind: 'missing', node: 'n2' },
       ],
     })
