@@ -14,7 +14,8 @@ import { containsValue, isAcknowledged, type Operation } from '../../simulator/t
 
 /** Requires the live nodes' last reads to agree, and to have the acknowledged writes, if those came after the deadline for convergence. */
 export function checkFinalReads(run: Run): Finding {
-  const { observe, unobserved: config = observe, expects } = run.plan
+  const { expects } = run.plan
+  const { observe: config } = run.plan.unobserved ?? run.plan
   const allReads = config ? run.requests(config.request.type) : []
   const readAt = allReads.at(-1)?.invokedAt ?? 0
   const reads = allReads.filter(
@@ -41,7 +42,7 @@ export function checkFinalReads(run: Run): Finding {
 
 /** Nodes also agree if all of them have lost a write. Which write wins a key, or a race with a remove, is left open. */
 function checkAckedWrites(run: Run, config: ObserverConfig, reads: Operation[], acked: Operation[]): Finding {
-  const { replicas } = run.plan
+  const { replicas } = run.plan.unobserved ?? run.plan
   const workload = replicas && 'workload' in replicas ? replicas.workload : undefined
   const added = [...(workload ? findUnremovedWrites(run, workload) : [])]
   for (const read of reads) {

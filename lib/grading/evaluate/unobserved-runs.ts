@@ -13,8 +13,8 @@ const maxRuns = 8
 const maxNodes = 5
 
 /** The same plan, with only the clients' requests. */
-export function removeObserver({ observe, ...plan }: Plan): Plan {
-  return { ...plan, ...(observe && { unobserved: observe }) }
+export function removeObserver({ observe, replicas, ...plan }: Plan): Plan {
+  return { ...plan, ...(observe && replicas && { unobserved: { observe, replicas } }) }
 }
 
 /** A client's early read would do what ours did. A task without a deadline allows the nodes the whole run. */
@@ -67,7 +67,7 @@ export async function compareWithObserved(
     return evaluations.filter((evaluation) => checkFinalReads(evaluation.run).kind === 'fails').length
   }
   const without = await countFailures(run.plan)
-  const withReads = await countFailures({ ...plan, observe: unobserved })
+  const withReads = await countFailures({ ...plan, ...unobserved })
   const message = `${finding.message} Of ${seeds} seeds, ${without} failed without its reads, and ${withReads} with them.`
   if (withReads > 0 || without < minFailures) return { run, finding: { ...finding, message } }
   const advice =

@@ -190,7 +190,7 @@ function createPlanSchema(nodes: string[]) {
     services: z.boolean().optional(),
     until: time,
     observe: observer.optional(),
-    unobserved: observer.optional(),
+    unobserved: z.strictObject({ observe: observer, replicas }).optional(),
     chart: chart.optional(),
     replicas: replicas.optional(),
     expects: replicaRules.partial().optional(),
@@ -198,7 +198,9 @@ function createPlanSchema(nodes: string[]) {
     caps: caps.partial().optional(),
   })
   // Both kinds of observer share one schema, in which `keys` is optional, so that an error can name its field.
-  return schemaFor<Plan | { observe: { keys: undefined } } | { unobserved: { keys: undefined } }>()(plan)
+  return schemaFor<
+    Plan | { observe: { keys: undefined } } | { unobserved: { observe: { keys: undefined } } }
+  >()(plan)
 }
 
 export const planSchema = z.custom<Plan>((plan) => findPlanIssue(plan) === undefined)

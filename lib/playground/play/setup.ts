@@ -121,7 +121,7 @@ export function createTaskPlan(
 /** Turns a graded run's plan into a live plan that behaves the same, and lifts its caps. */
 export function preparePlanForPlayground({ unobserved, ...graded }: Plan): Plan {
   // Every view of a playground needs the nodes' state.
-  const plan = { ...graded, ...(unobserved && { observe: unobserved }) }
+  const plan = { ...graded, ...unobserved }
   const caps = { ...plan.caps }
   for (const cap of Object.keys(playgroundCaps) as (keyof typeof playgroundCaps)[])
     caps[cap] = Math.max(caps[cap] ?? 0, playgroundCaps[cap])

@@ -64,8 +64,8 @@ export type Plan = {
   /** Continues past `until` while a client is waiting for a reply. */
   awaitsReplies?: boolean
   observe?: ObserverConfig
-  /** Replaces `observe` in a run that only clients read, and says how to interpret their reads. It doesn't affect the run. */
-  unobserved?: ObserverConfig
+  /** Set if only clients read the nodes. These fields then only interpret their reads, so no view claims to know a node's state. */
+  unobserved?: { observe: ObserverConfig; replicas: ReplicaSpec }
   chart?: ChartConfig
   /** Copied from the grader, if the plan observes state. */
   replicas?: ReplicaSpec

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { getReplicaModel } from '../../../lib/analysis/replicas/models.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import { hasFailed } from '../../../lib/grading/evaluate/evaluate.ts'
 import { checkFinalReads } from '../../../lib/grading/evaluate/final-reads.ts'
@@ -29,4 +30,6 @@ it.each([
   expect(evaluations.map(({ run }) => checkFinalReads(run).kind)).toEqual(['holds', 'fails'])
   expect(evaluations.map(hasFailed)).toEqual([false, true])
   expect(evaluations.flatMap(({ run }) => run.events('learn'))).toEqual([])
+  // With a model, a table would show empty replicas.
+  expect(unobserved.map(getReplicaModel)).toEqual([undefined])
 })
