@@ -39,6 +39,7 @@ async function explain(
   return {
     arrows: events.filter(({ arrow }) => arrow).flatMap(describe),
     handled: calls.flatMap(describe),
+    accused: events.flatMap(({ kind, node }) => (kind === 'missing' ? node : [])),
     opensOnNode: calls[0]?.node,
   }
 }
@@ -87,6 +88,11 @@ it("opens on the node that stopped asking, although its peer's requests list the
   expect(opensOnNode).toBe('n2')
 })
 
+it("doesn't say that a node stopped asking if its requests are only lost", async () => {
+  const faults = [{ kind: 'loss' as const, from: 200, to: 7000, probability: 1 }]
+  expect((await explain('1.3-pull-inverted', { ...value, faults })).accused).not.toContain('n2')
+})
+
 it('shows one direction if only the node with the value sends requests', async () => {
   const source = readProgram('1.3-push-acks-never-stores').replace('if (peer)', 'if (peer && seen.size > 0)')
   const { arrows, handled } = await explain('1.3', value, source)
@@ -124,4 +130,12 @@ it('shows the node that was slow to ask, if a late value was pulled', async () =
     until: 9000,
   })
   expect(opensOnNode).toBe('n2')
+})
+
+it('shows the node that withheld a late value from earlier pulls', async () => {
+  const source = readProgram('1.3-pull-inverted').replace(
+    'theirs.has(v)',
+    '!theirs.has(v) && performance.now() > 6500',
+  )
+  expect((await explain('1.3', { ...value, until: 9000 }, source)).opensOnNode).toBe('n1')
 })

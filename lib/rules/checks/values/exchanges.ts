@@ -14,6 +14,7 @@ import {
   hasArrived,
   isAfter,
   isLost,
+  isStillRepeating,
   minRounds,
   type StalledLink,
 } from './link-traffic.ts'
@@ -93,8 +94,8 @@ export function findExchanges(run: Run, gap: Gap): Exchanges | undefined {
   const last = toHolder.findLast(isAnswered)
   const lastExchange = last && followRequest(run, last)
   const wasLost = lastExchange?.some(isLost)
-  // The last request is still in flight.
-  if (last && isAfter(last.event, since) && !wasLost) return undefined
+  const isInFlight = last && isAfter(last.event, since) && !wasLost
+  if (isInFlight || isStillRepeating(toHolder.filter(isAnswered), until)) return undefined
   const silence = { type: (last ?? example).event.body.type, lastAt: last?.event.at }
   // Without an exchange to set it against, the holder's matters only if it had the value.
   const isRelevant = wasLost || ofHolder?.some((message) => offersValue(gap, message))

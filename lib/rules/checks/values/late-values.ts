@@ -57,13 +57,21 @@ function describeWait(run: Run, { since, arrival }: Hop, write: Operation, deadl
   const text = `${formatValue(value)} waited at ${since.node} for ${formatTime(arrival.at - since.at)} before it reached ${arrival.node}.`
   return [
     ...(since.node === write.node ? [] : [describeArrival(run, since)]),
-    ...[previous, previous?.reply].flatMap((message) =>
-      message ? step.sent(message, containsValue(message.event.body, value) ? value : undefined) : [],
-    ),
+    ...(previous ? describeAttempt(previous, since) : []),
     { ...step.missing(at, text, { node: src, link: { from: src, to: dest }, value }), eventId: id },
     ...(first === delivered ? [] : [step.received(first)]),
     describeArrival(run, arrival),
   ]
+}
+
+/** If the node with the value answered a request without it, then that answer is why the value waited. */
+function describeAttempt(request: SentMessage, { node, value }: EventOf<'learn'>): Step[] {
+  const { event, reply } = request
+  const describe = (message: SentMessage) =>
+    step.sent(message, containsValue(message.event.body, value) ? value : undefined)
+  if (reply === undefined) return [describe(request)]
+  const wasWithheld = event.dest === node && !containsValue(reply.event.body, value)
+  return [wasWithheld ? step.cause(step.received(request)) : describe(request), describe(reply)]
 }
 
 /** Follows a message back through those that it answered. */

@@ -69,12 +69,8 @@ export function findUnrepeatedDrops(
     ),
     ({ event }) => `${event.src} ${getContentKey(event.body)}`,
   )
-  const isStillRepeating = (group: SentMessage[]) => {
-    const times = group.map(({ event }) => event.at)
-    return pairwise(times).some(([a, b]) => 2 * (b - a) >= until - (times.at(-1) ?? 0))
-  }
   const lost = [...copies.values()]
-    .flatMap((group) => (isStillRepeating(group) ? [] : group.slice(-1).filter(isLost)))
+    .flatMap((group) => (isStillRepeating(group, until) ? [] : group.slice(-1).filter(isLost)))
     .filter(({ drops }) => knownPartition === undefined || drops[0]?.by !== knownPartition)
     // Other values that a third node lost have no bearing on this one.
     .filter(
@@ -82,6 +78,12 @@ export function findUnrepeatedDrops(
     )
   // Among many drops, there's no telling which one mattered.
   return lost.length > maxLostShown ? [] : lost.sort((a, b) => a.event.id - b.event.id)
+}
+
+/** Whether the next message of a series wasn't overdue yet at the time `until`. */
+export function isStillRepeating(series: SentMessage[], until: number): boolean {
+  const times = series.map(({ event }) => event.at)
+  return pairwise(times).some(([a, b]) => 2 * (b - a) >= until - (times.at(-1) ?? 0))
 }
 
 /**

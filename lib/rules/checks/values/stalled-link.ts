@@ -163,7 +163,7 @@ function describeRequests(run: Run, link: StalledLink, history: LinkHistory): St
 /** The last steps, if a copy arrived, and the receiver didn't store the value. */
 function describeIgnoredCopy(run: Run, link: StalledLink, copy: SentMessage): Step[] {
   const { to, value } = link
-  const exchanges = findExchanges(run, link)
+  const exchanges = link.isEncoded ? undefined : findExchanges(run, link)
   if (exchanges?.ofHolder) return describeExchanges(run, link, exchanges)
   const text = `${to} received the "${copy.event.body.type}" but didn't store ${formatValue(value)}.`
   return [
