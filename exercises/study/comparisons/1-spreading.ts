@@ -21,8 +21,11 @@ const settleMs = 2000
 const repairMs = 5000
 const halfwayAt = writes.from + (valueCount / 2) * writes.everyMs
 const writesEndAt = writes.from + valueCount * writes.everyMs
-/** By the restart, every other node has every value, so the time to catch up is only the wait to be picked. */
-const downtime = { at: writesEndAt + 100, restartAt: writesEndAt + 800 }
+/** Restarts follow the writes, so that catching up is only the wait to be picked. That varies widely, so there are many. */
+const restarts = nodes.slice(-10).map((node, index) => {
+  const at = writesEndAt + 700 + 310 * index
+  return { kind: 'crash', node, at, restartAt: at + 100 } as const
+})
 
 const plan = definePlans({
   ...broadcastDefaults,
@@ -78,7 +81,8 @@ const comparison: Comparison = {
     {
       name: 'hybrid',
       program: `${programDir}/hybrid.ts`,
-      description: 'uses the tree and sends its full state to a random peer every 500 ms',
+      description:
+        'sends its full state to a random peer every 500 ms, and forwards any new value along the tree',
       chooseWhen: 'you need both low latency and eventual delivery',
       price: 'two mechanisms to maintain, and slow repair after a crash or partition',
     },
@@ -107,23 +111,20 @@ const comparison: Comparison = {
     },
     {
       name: 'restart',
-      title: 'After the last value, the same node crashes and restarts with empty state.',
+      title: `After the last value, ${restarts.length} leaves of the tree restart in turn with empty state.`,
       explanation:
-        'The flood and the tree send each value once, so the node never gets its values back. ' +
+        'The flood and the tree send each value once, so a node never gets its values back. ' +
         'The other two refill it once a peer picks it. ' +
-        "The hybrid gossips at a tenth of the rate, so its node waits longer, and its tree doesn't help.",
+        'The hybrid gossips at a tenth of the rate, so its nodes wait longer.',
       plan: (seed) =>
-        buildPlan(seed, {
-          faults: [{ ...crashInteriorNode(seed), ...downtime }],
-          until: downtime.restartAt + repairMs,
-        }),
+        buildPlan(seed, { faults: restarts, until: (restarts.at(-1)?.restartAt ?? 0) + repairMs }),
       metrics: [metrics.lostValues, metrics.catchUpTime],
     },
     {
       name: 'partition',
       title: `The network is partitioned in half for ${partitionSeconds} s, and both sides accept writes.`,
       explanation:
-        'After the heal, only periodic gossip resends the values that the other side missed. ' +
+        'After the heal, only gossip gets the missed values to the other side. ' +
         'The hybrid gossips at a tenth of the rate, so it takes longer.',
       plan: (seed) =>
         buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),

@@ -23,7 +23,7 @@ const detectors = [
     threshold: 8,
     description: 'waits for about eighteen times the mean gap',
     chooseWhen: "a false alarm is expensive, as when it moves a replica's data",
-    price: 'the slowest detection, for false alarms too rare to measure here',
+    price: 'by far the slowest detection',
   },
 ].map((detector) => ({ ...detector, name: `φ > ${detector.threshold}` }))
 

@@ -49,8 +49,7 @@ const comparison: Comparison = {
   question:
     'Is it enough to forward a value once? ' +
     `Each of ${nodes.length} nodes forwards values to random peers, with 10 ms of latency. ` +
-    `Clients broadcast ${valueCount} values, one every ${everyMs} ms. ` +
-    'No node crashes.',
+    `Clients broadcast ${valueCount} values, one every ${everyMs} ms.`,
   contenders: [
     {
       name: 'once to 2',
@@ -80,8 +79,7 @@ const comparison: Comparison = {
       title: `No message loss. Measured until ${lingerMs / 1000} s after the last value.`,
       explanation:
         'If nodes forward a value once, a node that none of them picks never gets it. ' +
-        'A higher fanout only makes that rarer. ' +
-        '"Forever" sends the fewest messages but the most bytes, because each message has every value so far.',
+        'A message of "forever" carries every value, so at this load it sends the fewest messages, but the most bytes.',
       plan: (seed, contender) => buildPlan(seed, contender),
       metrics: trialMetrics,
     },

@@ -88,7 +88,7 @@ const comparison: Comparison = {
         skewMs: 0,
       },
       'With more clients, more writes overlap. ' +
-        'Messages grow mostly because the carts have more items. Our program sends a vector in both modes.',
+        'Messages grow mostly with the carts. Both modes of our program send vectors.',
     ),
     createTrial(
       'skewed',
@@ -97,8 +97,8 @@ const comparison: Comparison = {
         clients: 8,
         skewMs: 1000,
       },
-      'Skew adds few losses, because our program stamps a write later than the one that it replaces, as in 4.3. ' +
-        'With plain wall clocks, it would add more. ' +
+      'Skew changes the losses little, because our program stamps a write later than the one that it replaces, as in 4.3. ' +
+        'Plain wall clocks would lose more. ' +
         "Version vectors don't use clocks.",
     ),
   ],

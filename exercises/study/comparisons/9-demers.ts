@@ -12,13 +12,12 @@ const maxPullCycles = 30
 const pull = {
   name: 'pull, feedback, counter',
   program: `${programDir}/rumor-pull-counter.ts`,
-  description: 'the same counter, but every node polls a peer',
+  description: 'polls a peer, and stops after k cycles in which no poller needed the rumor',
   chooseWhen: 'updates are frequent, so most polls find one',
   price: 'the polls continue when there is nothing new',
   explanation:
     'Pull misses fewer nodes than that rule predicts, ' +
-    'because a node that lacks the rumor asks for it in every cycle. ' +
-    'The traffic column leaves out those polls.',
+    'because a node that lacks the rumor asks for it in every cycle.',
 }
 
 function createTrial(k: number): ComparisonTrial {
@@ -53,7 +52,7 @@ const comparison: Comparison = {
       name: 'push, feedback, counter',
       program: `${programDir}/rumor-push-counter.ts`,
       description: 'stops after k peers in a row reply that they already had the rumor',
-      chooseWhen: 'updates are rare, because an idle cluster sends nothing',
+      chooseWhen: 'updates are rare, and must spread quickly',
       price: 'feedback for each send, and more residue than pull',
       explanation:
         'With push, a node stays uninformed only if every send misses it, ' +
@@ -99,11 +98,10 @@ const comparison: Comparison = {
         't_ave and t_last: the mean and the last cycle in which a node first got the rumor.',
       "Where our t_ave for push differs from the paper's, we don't know why.",
       'With a coin and k = 1, the rumor follows a single chain of nodes. ' +
-        'Its length varies widely and is skewed toward long chains, so those intervals are rough.',
+        'Its length varies widely, so those intervals are rough.',
       'The network has no faults. ' +
         `To save time, runs with pull stop after ${maxPullCycles} cycles. ` +
-        "We repeat 6 of the 13 rows in the paper's Tables 1 to 3: k = 1 and 2 of each. " +
-        'The paper goes up to k = 5 for push and k = 3 for pull.',
+        "We repeat 6 of the 13 rows in the paper's Tables 1 to 3: k = 1 and 2 of each.",
     ],
   },
 }
