@@ -56,8 +56,8 @@ type LinkHistory = Attempts & {
 
 /**
  * Explains why a value didn't cross a link, with the first of these that applies: a copy got through or is in flight, the
- * sender lost the value, the receiver sends requests too, or the sender stopped retrying. Otherwise, it shows the link's later traffic, and what that
- * lacked. It quotes the program's messages, and doesn't guess what they mean.
+ * sender lost the value, the receiver sends requests too, or the sender stopped retrying. Otherwise, it shows the link's
+ * later traffic, and what that lacked. It quotes the program's messages, and doesn't guess what they mean.
  */
 export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const attempts = findAttempts(run, link)
