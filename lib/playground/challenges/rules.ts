@@ -4,7 +4,7 @@ import type { Grader } from '../../rules/grader/grader.ts'
 import { getActiveFaults } from '../../rules/scenarios/active-faults.ts'
 import { advancePlan, applyAction, type LiveAction } from '../../rules/scenarios/live-plan.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
-import type { Fault, Plan } from '../../simulator/trace/plan.ts'
+import { type Fault, listDocumentedPolls, type Plan } from '../../simulator/trace/plan.ts'
 import { listActions } from '../play/actions.ts'
 import { createDefaultRequest, listObservedKeys } from '../play/request-defaults.ts'
 import { createTaskPlan, shortenTimestamps } from '../play/setup.ts'
@@ -87,6 +87,8 @@ export function findBrokenRule(grader: Grader, challenge: Challenge, plan: Plan)
     return { kind: 'forbidden-request' }
   const describeCluster = ({ faults: _faults, until: _until, operations, ...cluster }: Plan) => ({
     ...cluster,
+    // An attack on 3.2 from 3.2.1 or earlier has no `check_acks`.
+    polls: listDocumentedPolls(cluster),
     setup: operations.filter(({ isSetup }) => isSetup),
   })
   const isSameCluster = isDeepStrictEqual(

@@ -1,4 +1,3 @@
-import { difference } from 'es-toolkit'
 import { UserError } from '../../common/user-error.ts'
 import type { Grader, Scenario } from '../../rules/grader/grader.ts'
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
@@ -6,7 +5,6 @@ import { getPlaygroundRules } from '../../rules/grader/replica-rules.ts'
 import { startLivePlan, truncatePlan } from '../../rules/scenarios/live-plan.ts'
 import { nodeIds, rectangularGridTopology } from '../../rules/scenarios/topologies.ts'
 import type { Plan, PlannedOperation, ResourceCaps, Topology } from '../../simulator/trace/plan.ts'
-import { listDocumentedPolls } from '../../simulator/trace/plan.ts'
 import { defaultStartSpreadMs } from '../../simulator/trace/start-times.ts'
 import { maxPlaygroundNodes } from './limits.ts'
 
@@ -65,14 +63,6 @@ export function observeWrittenKeys(plan: Plan): Plan {
   return { ...plan, observe: { ...observe, addsWrittenKeys: true } }
 }
 
-/** A playground has only the polls in the contract. A correct program may need another as its timer, such as 3.2's `check_acks`. */
-export function addTimerPolls(plan: Plan, grader: Grader): Plan {
-  if (plan.scenario !== scenario) return plan
-  const featured = buildFeaturedPlan(grader)
-  const timers = difference(featured.polls ?? [], listDocumentedPolls(featured) ?? [])
-  return timers.length === 0 ? plan : { ...plan, polls: [...(listDocumentedPolls(plan) ?? []), ...timers] }
-}
-
 /** The playground's cluster size, and its topology's shape if the task has a `topology` request. */
 export function getPlaygroundDefaults({ playground = {}, contract }: Grader) {
   const { nodes: count = 5, topology = createGrid } = playground
@@ -91,8 +81,8 @@ export function createTaskPlan(
 ): Plan {
   const { playground = {}, contract } = grader
   const featured = buildFeaturedPlan(grader)
-  const { observe, chart, replicas, services, allowsAnyLink, teachesTopology, maxPacketBytes } = featured
-  const polls = listDocumentedPolls(featured)
+  const { observe, chart, replicas, polls, services, allowsAnyLink, teachesTopology, maxPacketBytes } =
+    featured
   const { latency = { kind: 'constant', ms: 100 } } = playground
   const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
   const nodes = nodeIds(count)

@@ -75,7 +75,7 @@ const guard = <Result>(call: () => Result) =>
   hasAttached ? breakpoints.run({ canPause: isSelected }, call) : call()
 
 const guardedProgram: NodeProgram = {
-  readsMaySetTimers: program.readsMaySetTimers,
+  usesStdio: program.usesStdio,
   create(host) {
     const instance = program.create(host)
     return {

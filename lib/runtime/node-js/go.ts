@@ -80,6 +80,7 @@ export function runGo(
       node.query(requests, onReply)
       isReading = false
     },
+    findDueTimer: () => timers.findDue(),
   }
 }
 

@@ -79,6 +79,8 @@ export type MessageReceiver = {
   receive(message: Message, contractViolation: string | undefined): void
   /** `reply` is undefined until the node is initialized. */
   query(requests: readonly Body[], onReply: (index: number, reply: object | undefined) => void): void
+  /** See `ProgramInstance`. */
+  findDueTimer?(): number | undefined
 }
 
 /** A compiled module and the realm's WebAssembly API, which is hidden from programs. */
@@ -127,6 +129,7 @@ export type RealmInstance = {
   ): string | undefined
   receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
+  findDueTimer(): number | undefined
   query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void
   captureStack(): string
 }

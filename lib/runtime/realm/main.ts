@@ -116,6 +116,10 @@ export function boot(bridge: HostBridge): RealmInstance {
       resume()
       runtime.fireTimer(timer)
     },
+    findDueTimer() {
+      resume()
+      return receiver.findDueTimer?.()
+    },
     query(requests, onReply) {
       resume()
       const copies = tryCopyIn(requests, port)

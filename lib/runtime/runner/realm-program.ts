@@ -57,7 +57,7 @@ function getNodeJsScript(): vm.Script {
  * a realm, because V8 optimizes code per realm, unless the program is untrusted or modifies `globalThis` or a built-in.
  */
 export class RealmProgram implements NodeProgram {
-  readonly readsMaySetTimers: boolean
+  readonly usesStdio: boolean
   /** The program, followed by the Node.js shim if it needs one. */
   readonly #scripts: vm.Script[]
   /** Go programs only. */
@@ -92,7 +92,7 @@ export class RealmProgram implements NodeProgram {
     this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [getNodeJsScript()] : [])]
     const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
     this.#wasmModule = wasm && compileWasmModule(wasm)
-    this.readsMaySetTimers = readsInput
+    this.usesStdio = readsInput
     this.#env = wasm ? selectGoEnvironment(wasm, env) : env
     this.#pool = pool
   }
@@ -191,6 +191,7 @@ export class RealmProgram implements NodeProgram {
         this.#codeRecorder?.recordTimer({ kind: 'fired', id })
         instance.fireTimer(id)
       },
+      findDueTimer: this.#wasmModule && instance.findDueTimer,
       query: instance.query,
       captureStack: instance.captureStack,
       drainMicrotasks: () => {

@@ -26,12 +26,6 @@ export type SimContext = {
   onInvalidProgram(detail: string): void
 }
 
-/**
- * Every timer is followed by a read. If each read leaves a new timer, such as a deadline that is never canceled, each event
- * would start an endless chain. So a read's timer is followed by no read while the node has this many others.
- */
-const maxTimersLeftByReads = 4
-
 /** A simulated node. Each restart creates a new incarnation with a fresh program instance. */
 export class SimNode {
   readonly id: string
@@ -47,7 +41,10 @@ export class SimNode {
   readonly #timers = new Map<number, EventCause | undefined>()
   /** The pending timers that the observer's reads set. */
   readonly #timersLeftByReads = new Set<number>()
-  #skipsNextRead = false
+  /** Whether the current event is one of those timers. */
+  #isTimerOfRead = false
+  /** Whether the last read followed one of those timers, and found no change. */
+  #isIdle = false
   /** The first side effect that the program attempted during an observation. */
   #sideEffect: string | undefined
   #isObserving = false
@@ -134,14 +131,17 @@ export class SimNode {
     return this.#timers.has(timer)
   }
 
+  findDueTimer(): number | undefined {
+    return this.#instance?.findDueTimer?.()
+  }
+
   /** The ID of the event that set the timer, if the trace has that event. */
   findTimerCause(timer: number): number | undefined {
     return this.#timers.get(timer)?.recordedId
   }
 
   fireTimer(timer: number): void {
-    this.#skipsNextRead =
-      this.#timersLeftByReads.delete(timer) && this.#timersLeftByReads.size >= maxTimersLeftByReads
+    this.#isTimerOfRead = this.#timersLeftByReads.delete(timer)
     this.#timers.delete(timer)
     this.#instance?.fireTimer(timer)
   }
@@ -154,15 +154,20 @@ export class SimNode {
     return this.#instance?.captureStack() ?? ''
   }
 
-  /** Reads the node's state through its own handlers, and returns the changes. Meanwhile, it can't send or log. */
+  /**
+   * Reads the node's state through its own handlers, and returns the changes. Meanwhile, it can't send or log.
+   * A read may set a timer, and a timer is followed by a read. That chain ends at the first read that finds no change.
+   */
   observe(): ReturnType<StateObserver['observe']> {
-    const isSkipped = this.#skipsNextRead
-    this.#skipsNextRead = false
-    if (this.#instance === undefined || this.#observer === undefined || isSkipped) return []
+    const followsTimerOfRead = this.#isTimerOfRead
+    this.#isTimerOfRead = false
+    if (this.#instance === undefined || this.#observer === undefined) return []
+    if (followsTimerOfRead && this.#isIdle) return []
     this.#isObserving = true
     this.#sideEffect = undefined
     const observations = this.#observer.observe(this.#instance, () => this.#endRead())
     this.#isObserving = false
+    this.#isIdle = followsTimerOfRead && observations.length === 0
     return observations
   }
 
@@ -171,7 +176,7 @@ export class SimNode {
     if (this.#timersOfRead.size === 0) return this.#sideEffect
     const timers = [...this.#timersOfRead]
     this.#timersOfRead.clear()
-    if (!this.#context.program.readsMaySetTimers) return this.#sideEffect ?? 'set a timer'
+    if (!this.#context.program.usesStdio) return this.#sideEffect ?? 'set a timer'
     for (const [timer, ms] of timers) {
       this.#timersLeftByReads.add(timer)
       this.#startTimer(timer, ms)

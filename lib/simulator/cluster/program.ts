@@ -38,6 +38,8 @@ export type ProgramInstance = {
   start(): string | undefined
   receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
+  /** Go only. A timer that must fire before the next message, because that message would otherwise run it. */
+  findDueTimer?: (() => number | undefined) | undefined
   /**
    * Calls handlers directly, bypassing the network. `onReply` receives a copy of each reply (the same object as
    * last time if it is unchanged), an error message if the reply is invalid, or undefined if the node isn't
@@ -54,8 +56,11 @@ export type ProgramInstance = {
 /** Creates isolated instances of a program. */
 export type NodeProgram = {
   create(host: NodeHost): ProgramInstance
-  /** By default, a timer that the observer's read leaves running is a side effect. A stdin/stdout node may set one for any input. */
-  readonly readsMaySetTimers?: boolean | undefined
+  /**
+   * A stdin/stdout node may set a timer for any input, so one that the observer's read leaves running isn't a side effect.
+   * It may also exit on a request that it doesn't know, so it gets only the polls in the contract.
+   */
+  readonly usesStdio?: boolean | undefined
 }
 
 /** Unwinds the program's stack after a resource cap ends the run. */

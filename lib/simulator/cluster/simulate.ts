@@ -9,7 +9,7 @@ import {
   timerLabel,
 } from '../trace/event.ts'
 import { listWrittenKeys } from '../trace/observed-keys.ts'
-import type { Plan } from '../trace/plan.ts'
+import { listDocumentedPolls, type Plan } from '../trace/plan.ts'
 import { type ExceededCap, ResourceBudget, raisableCaps } from './budget.ts'
 import { createRecordedCause, type EventCause, TimerCause, toCauseField } from './cause.ts'
 import { CrashAfterSend, type InFlightMessage } from './crash-after-send.ts'
@@ -69,7 +69,8 @@ export class Simulation implements SimContext {
       restart: (node) => this.#startNode(node, true),
       applyMessageFault: (fault) => this.#deliveries.applyFault(fault),
     }
-    this.#scheduler = new PlanScheduler(plan, this.#queue, context, (sent) => this.#sendRequest(sent))
+    const scheduled = program.usesStdio ? { ...plan, polls: listDocumentedPolls(plan) } : plan
+    this.#scheduler = new PlanScheduler(scheduled, this.#queue, context, (sent) => this.#sendRequest(sent))
   }
 
   run(): RunEnd {
@@ -160,6 +161,16 @@ export class Simulation implements SimContext {
   }
 
   #arrive(node: SimNode, inFlight: InFlightMessage): void {
+    const dueTimer = node.findDueTimer()
+    if (dueTimer !== undefined) {
+      this.#fireTimer(node, node.incarnation, dueTimer)
+      // The timer may have ended the run, or triggered a `crash-after-sending` fault.
+      if (this.#end !== undefined) return
+      if (!node.isUp) {
+        this.#drop(inFlight, 'crashed')
+        return
+      }
+    }
     const { message, messageId } = inFlight
     const delivered = this.#recorder.record(events.createDeliverEvent(inFlight, this.#nowMs))
     this.#receiving = { message, messageId, causeId: delivered }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Contract } from '../protocol/contract.ts'
 import type { Body, Json } from '../protocol/message.ts'
-import { listDocumentedPolls, type PlanDraft } from './plan.ts'
+import type { PlanDraft } from './plan.ts'
 
 const valueKinds = ['value', 'values', 'values|null']
 
@@ -58,7 +58,5 @@ export function toIntegerPlan<Draft extends PlanDraft>(plan: Draft): Draft {
     ...operation,
     body: toIntegerRequest(plan.contract, operation.body),
   }))
-  // A Maelstrom node may exit on a request that it doesn't know.
-  const polls = listDocumentedPolls(plan)
-  return { ...plan, operations, ...(polls && { polls }), integersOnly: true }
+  return { ...plan, operations, integersOnly: true }
 }

@@ -146,8 +146,11 @@ export type PlannedOperation = {
 export type PollSchedule = { from: number; everyMs: number; rounds: Body[][] }
 
 /** The polls that every program must answer, because their requests are in the contract. */
-export function listDocumentedPolls({ polls, contract }: PlanDraft): PollSchedule[] | undefined {
-  return polls?.filter(({ rounds }) => rounds.flat().every(({ type }) => type in contract))
+export function listDocumentedPolls({
+  polls = [],
+  contract,
+}: Pick<Plan, 'polls' | 'contract'>): PollSchedule[] {
+  return polls.filter(({ rounds }) => rounds.flat().every(({ type }) => type in contract))
 }
 
 /** How to read a node's state: the request to send, the expected reply type, and the field with the state. */

@@ -99,6 +99,7 @@ describe('a JavaScript node', () => {
   it.each([
     ['cancels its timer', `${ticks}; clearTimeout(setTimeout(gossip, 100))`, passed],
     ['leaves a new timer', `${ticks}; setTimeout(() => {}, 5)`, passed],
+    ['logs later', `${ticks}; if (body.type === 'read') setImmediate(() => console.error('read'))`, passed],
     ['restarts a watchdog', `${ticks}; clearTimeout(idle); idle = setTimeout(() => {}, 50)`, passed],
     [
       'restarts a timer that applies one queued element at a time',

@@ -102,6 +102,16 @@ describe.each(shippedChallenges)('$name', ({ task, grader, challenge }) => {
     )
 })
 
+it('accepts an attack on 3.2 that was saved without check_acks', () => {
+  const shipped = shippedChallenges.find(({ task }) => task.number === '3.2')
+  assert(shipped)
+  const { grader, challenge } = shipped
+  const { polls = [], ...plan } = createChallengePlan(grader, challenge)
+  const oldPolls = polls.filter(({ rounds }) => rounds[0]?.[0]?.type !== 'check_acks')
+  expect(oldPolls).toHaveLength(polls.length - 1)
+  expect(findBrokenRule(grader, challenge, { ...plan, polls: oldPolls })).toBeUndefined()
+})
+
 describe('the first challenge', () => {
   const [first] = shippedChallenges
   assert(first)

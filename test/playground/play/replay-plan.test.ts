@@ -81,6 +81,17 @@ it('sends check_acks, which a program for 3.2 may use as its timer', async () =>
   expect(await replay('3.2', file, [crash('n2')])).toEqual({ kind: 'agree' })
 })
 
+it('sends no check_acks to a stdin/stdout node, which may exit on it', async () => {
+  const folder = createTempDir({
+    'node.cjs': `require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { src, dest, body: { type, msg_id } } = JSON.parse(line)
+      if (type === 'check_acks') process.exit(1)
+      console.log(JSON.stringify({ src: dest, dest: src, body: { type: type + '_ok', in_reply_to: msg_id, messages: [] } }))
+    })`,
+  })
+  expect((await replay('3.2', `${folder}/node.cjs`, [])).kind).not.toBe('error')
+})
+
 it('blames no fault in 2.1, which has no deadline', async () => {
   expect(await replay('2.1', neverForwards, [loss])).toEqual({ kind: 'differ' })
 })

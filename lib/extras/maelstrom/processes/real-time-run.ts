@@ -102,7 +102,7 @@ export class RealTimeRun {
     for (const { body, isSetup } of plan.operations) if (isSetup) this.#setupTypes.add(body.type)
     this.#simulation = new Simulation(
       this.#plan,
-      { create: (host) => this.#create(host) },
+      { create: (host) => this.#create(host), usesStdio: true },
       {
         record: (event) => this.#record(event),
         end: (end) => {
