@@ -11,7 +11,7 @@ import {
   toShuffled,
   withDuplicates,
 } from '#scenarios'
-import type { SetWorkload } from '#sets'
+import { checkSetModel, judgeElements, type RemovableSetSpec, type SetWorkload } from '#sets'
 import type { PlanDraft } from '#trace'
 import { type Body, getMessageBytes, type Value } from '#trace'
 import { protocolCheck } from './checks.ts'
@@ -68,7 +68,7 @@ export function findRemoves(run: Run) {
   })
 }
 
-function* repliesToRemoves(run: Run) {
+function* repliesToRemoves(run: Run, spec: RemovableSetSpec, { checksModel }: RemoveOptions) {
   for (const { operation, value, arrival, wasPresent } of findRemoves(run)) {
     const { node, reply } = operation
     const changedLater = run.replicas
@@ -79,11 +79,19 @@ function* repliesToRemoves(run: Run) {
     if (!reply || (reply.at > arrival.at && changedLater)) continue
     const isRejected = reply.body.type === 'error' && reply.body.code === 20
     if (isRejected !== wasPresent) continue
+    const element = judgeElements(run, spec).find((other) => other.value === value)
+    // If the node's reads were already wrong, then its reply may be right.
+    if (element?.deviations.some((wrong) => wrong.node === node && wrong.event.id < arrival.id)) {
+      if (!checksModel) yield checkSetModel(run, spec)
+      return
+    }
+    const label = format.value(value)
     yield fail({
       reason: wasPresent ? 'valid-remove-rejected' : 'invalid-remove-accepted',
+      // Gossip may have brought a removal that the node's reads ignore, so a rejection isn't called wrong.
       message: wasPresent
-        ? `${node} had ${format.value(value)}, so removing it should succeed.`
-        : `${node} didn't have ${format.value(value)}, so removing it should fail with error 20.`,
+        ? `${node}'s reads included ${label}, but it replied to a remove with error 20, "not found".`
+        : `${node} didn't have ${label}, so removing it should fail with error 20.`,
       at: arrival.at,
       value,
       steps: [step.requested(operation, value), step.replied(operation, value)],
@@ -91,10 +99,13 @@ function* repliesToRemoves(run: Run) {
   }
 }
 
-export const rejectsRemovesOfAbsentElements = protocolCheck(
-  'A remove replies remove_ok if the node has the element, and error 20 otherwise.',
-  repliesToRemoves,
-)
+/** `checksModel` is set if another of the task's checks reports a node whose reads contradict the reference model. */
+type RemoveOptions = { checksModel: boolean }
+
+export const rejectsRemovesOfAbsentElements = (spec: RemovableSetSpec, options: RemoveOptions) =>
+  protocolCheck('A remove replies remove_ok if the node has the element, and error 20 otherwise.', (run) =>
+    repliesToRemoves(run, spec, options),
+  )
 
 /** The limit runs of a set. */
 export const createSetLimitRuns = (

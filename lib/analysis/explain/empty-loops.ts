@@ -19,6 +19,6 @@ export function listEmptyLoops(
     }
     return (outline?.loops ?? [])
       .filter(({ start, body }) => hasRun(start) && !hasRun(body))
-      .map(({ start, collection }) => ({ line: { file, line: start.line }, collection }))
+      .map(({ line, collection }) => ({ line: { file, line }, collection }))
   })
 }

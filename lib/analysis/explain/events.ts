@@ -6,7 +6,7 @@ import type { Run } from '../../rules/checks/run.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { type Body, isClient, type Value } from '../../simulator/protocol/message.ts'
-import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { type EventOf, isDiscard, type TraceEvent } from '../../simulator/trace/event.ts'
 import { envelopeBytes } from '../../simulator/trace/metrics.ts'
 import { observesReplicas } from '../../simulator/trace/plan.ts'
 import type { SentMessage } from '../../simulator/trace/trace-index.ts'
@@ -29,6 +29,7 @@ const dropLabels: Record<EventOf<'drop'>['reason'], string> = {
   'sender-crashed': 'sender crashed',
   filter: 'filtered out',
   unhandled: 'no handler',
+  'timed-out': 'after the timeout',
   'no-such-node': 'no such node',
   'too-large': 'too large',
 }
@@ -66,9 +67,7 @@ function describeArrow(
   value: Value | undefined,
 ): Arrow {
   const label = formatMessage(body, value)
-  const drop = drops.find(
-    ({ reason }) => deliveries.length === 0 || reason === 'filter' || reason === 'unhandled',
-  )
+  const drop = drops.find((other) => deliveries.length === 0 || isDiscard(other))
   if (drop) {
     const size = drop.reason === 'too-large' ? `: ${pluralize(envelopeBytes(src, dest, body), 'byte')}` : ''
     return { from: src, to: dest, label, outcome: 'dropped', dropReason: dropLabels[drop.reason] + size }

@@ -6,7 +6,6 @@ import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { listEmptyLoops } from './empty-loops.ts'
 import { findMarkedLines } from './marked-lines.ts'
-import type { ExchangeCalls } from './related-call.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
 import { editsSubject, removesSubject, type Subject } from './subject.ts'
 import { findThrowSite } from './throw-site.ts'
@@ -18,26 +17,24 @@ const maxFunctionLines = 300
 
 /**
  * Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. An exchange
- * repeats one if other lines of it ran, and repeats its requests' handler, which has other values on each node.
+ * repeats one if other lines of it ran.
  */
 export function buildExcerpts(
   paired: RecordedCall[],
   failing: RecordedCall | undefined,
   subject: Subject,
   calls: CallIndex,
-  exchange: ExchangeCalls = { handlers: [], all: [] },
+  exchange: RecordedCall[] = [],
 ): CallExcerpt[] {
   const blamed = failing && paired.includes(failing) ? listBlamedLines(failing, subject, calls) : []
   // A related call from outside the exchanges, such as the client's write, comes last.
-  const leading = paired.filter((call, index) => index === 0 || exchange.all.includes(call))
+  const leading = paired.filter((call, index) => index === 0 || exchange.includes(call))
   const seen = new Set<string>()
   const marked = new Set<string>()
-  return [...new Set([...leading, ...exchange.all, ...paired])].flatMap((call) => {
+  return [...new Set([...leading, ...exchange, ...paired])].flatMap((call) => {
     const excerpt = buildExcerpt(call, blamed, subject, calls)
-    const handler =
-      exchange.handlers.includes(call) && excerpt?.functions.find((code) => listMarks(code).length > 0)
     const isRepeated = (code: ExcerptFunction) =>
-      code === handler || (exchange.all.includes(call) && listMarks(code).some((mark) => !marked.has(mark)))
+      exchange.includes(call) && listMarks(code).some((mark) => !marked.has(mark))
     const functions = excerpt?.functions.filter((code) => !seen.has(identify(code)) || isRepeated(code)) ?? []
     for (const code of functions) seen.add(identify(code))
     for (const mark of functions.flatMap(listMarks)) marked.add(mark)

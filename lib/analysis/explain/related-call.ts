@@ -30,14 +30,12 @@ export function pairCall(
     : [call, related]
 }
 
-/** The code of a failure that has an exchange in each direction: the two requests' handlers, and all the calls in order. */
-export type ExchangeCalls = { handlers: RecordedCall[]; all: RecordedCall[] }
-
+/** The code of a failure that has an exchange in each direction: the calls that handled its messages, and then their senders. */
 export function listExchangeCalls(
   failing: RecordedCall,
   { steps }: Subject,
   calls: CallIndex,
-): ExchangeCalls {
+): RecordedCall[] {
   const { run } = calls
   const messages = steps.flatMap(({ showsCode, eventId = -1 }) => {
     const event = run.trace.events[eventId]
@@ -50,11 +48,10 @@ export function listExchangeCalls(
   const toHandlers = (handled: SentMessage[]) => toCalls(handled.map(({ deliveries }) => deliveries[0]))
   const responses = messages.filter((message) => !requests.includes(message))
   // Of two calls that ran the same lines, only the first is shown. So the node that called `failing` goes first.
-  const sends = messages.length > 0 ? [calls.messageOf(failing), ...requests.map(({ event }) => event)] : []
-  return {
-    handlers: toHandlers(requests),
-    all: [...toHandlers(responses), ...toHandlers(requests), ...toCalls(sends)],
-  }
+  const sends = [calls.messageOf(failing), ...requests.map(({ event }) => event)]
+  // If the failure is in handling an answer, then the request has done its job.
+  const needsSenders = messages.length > 0 && !toHandlers(responses).includes(failing)
+  return [...toHandlers([...responses, ...requests]), ...(needsSenders ? toCalls(sends) : [])]
 }
 
 /** Whether only `related` has the learner's code. A function that both ran would lose the values of `call`. */

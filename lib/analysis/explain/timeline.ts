@@ -107,7 +107,8 @@ export function listRecentEntries(run: Run, at: number, count: number): Timeline
   for (let id = countPrefix(events, (event) => event.at <= at) - 1; id >= 0 && entries.length < count; id--) {
     const event = events[id] as TraceEvent
     const isPoll = 'src' in event && [event.src, event.dest].includes(harnessClientId)
-    if (isPoll) continue
+    // A late reply is listed as its delivery.
+    if (isPoll || (event.kind === 'drop' && event.reason === 'timed-out')) continue
     // Whether a message in flight will arrive isn't known yet, so a loss appears when it happens.
     const isSendToNode = event.kind === 'send' && !isClient(event.dest)
     if (event.kind === 'drop' || (!isSendToNode && isListed(event, run))) entries.push(toEntry(event))

@@ -124,7 +124,7 @@ export function annotateCall(call: RecordedCall, calls: CallIndex, subject?: Sub
       const isShort = collection.length <= maxLabelLength && !collection.includes('\n')
       return {
         line,
-        text: `${isShort ? escapeText(collection) : 'the collection'} is empty`,
+        text: isShort ? `${escapeText(collection)} is empty` : 'nothing to loop over',
         kind: 'operand',
       }
     }),

@@ -143,7 +143,7 @@ export type HistoryEvent =
   | { kind: 'drop-message' | 'duplicate-message'; message: string }
 
 /** Why a message never arrived. */
-export type SendFailure = 'lost' | 'too-large' | 'discarded' | 'no-such-node'
+export type SendFailure = 'lost' | 'too-large' | 'discarded' | 'timed-out' | 'no-such-node'
 
 /** `no-change` is a write after which the node's reads stayed the same. */
 export type RequestOutcome = 'ok' | 'no-change' | 'error' | 'no-reply' | 'pending'

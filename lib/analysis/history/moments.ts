@@ -7,7 +7,7 @@ import { Run } from '../../rules/checks/run.ts'
 import { isLwwMode } from '../../rules/checks/store/write-order.ts'
 import type { TableOptions } from '../../rules/grader/lesson.ts'
 import { type Body, isClient, isWrite, type Json, type Value } from '../../simulator/protocol/message.ts'
-import type { EntryVersions, EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { type EntryVersions, type EventOf, isDiscard, type TraceEvent } from '../../simulator/trace/event.ts'
 import { listUnreadKeys } from '../../simulator/trace/observed-keys.ts'
 import { containsValue, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
@@ -273,13 +273,12 @@ export function toEntry({ value: id, record }: Observed, version?: Json): Histor
 
 function classifyDrop({ reason }: EventOf<'drop'>): SendFailure {
   if (reason === 'filter' || reason === 'unhandled') return 'discarded'
-  return reason === 'too-large' || reason === 'no-such-node' ? reason : 'lost'
+  return reason === 'too-large' || reason === 'no-such-node' || reason === 'timed-out' ? reason : 'lost'
 }
 
 /** A node discards a message after its delivery. Any other drop counts only if no copy arrived. */
 function findFailure({ deliveries, drops: [drop] }: SentMessage): SendFailure | undefined {
-  const failure = drop && classifyDrop(drop)
-  return failure === 'discarded' || deliveries.length === 0 ? failure : undefined
+  return drop && (isDiscard(drop) || deliveries.length === 0) ? classifyDrop(drop) : undefined
 }
 
 function without(entries: HistoryEntry[], others: HistoryEntry[]): HistoryEntry[] {

@@ -58,6 +58,7 @@ const dropExplanations: Record<DropReason, string> = {
   'sender-crashed': 'The sender crashed before it left.',
   filter: "The program's filter dropped it.",
   unhandled: 'The receiver has no handler for it.',
+  'timed-out': 'It arrived after its request had timed out.',
   'no-such-node': "The receiver doesn't exist.",
   'too-large': 'It exceeded the packet limit.',
 }

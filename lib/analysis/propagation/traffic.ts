@@ -2,7 +2,7 @@ import { countPrefix } from '../../common/collections.ts'
 import { memoizeFold } from '../../rules/checks/memoize-per-run.ts'
 import { type Body, isClient, isHeader, type Json, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
-import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
+import { containsValue, isLateReply, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { NetworkView } from './network-view.ts'
 import { type PropagatedValue, presenceAt, toPayloadValue } from './propagation.ts'
 
@@ -25,8 +25,9 @@ export function listInbound(network: NetworkView, node: string, at: number, from
   )
 }
 
-export function deliveryStatusAt({ deliveries, drops }: SentMessage, at: number) {
-  if (deliveries.some((delivery) => delivery.at <= at)) return 'delivered'
+export function deliveryStatusAt(message: SentMessage, at: number) {
+  const { deliveries, drops } = message
+  if (!isLateReply(message) && deliveries.some((delivery) => delivery.at <= at)) return 'delivered'
   return drops.some((drop) => drop.at <= at) ? 'dropped' : 'in flight'
 }
 

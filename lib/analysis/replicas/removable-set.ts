@@ -97,6 +97,7 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
   }
 
   function isExpected(isPresent: boolean): boolean {
+    if (outcome === 'unwritten') return !isPresent
     if (outcome !== 'either') return outcome === (isPresent ? 'present' : 'absent')
     // Either state is correct, provided that the nodes agree on it.
     return listRunningNodes(propagation, at).every(

@@ -1,5 +1,7 @@
+import type { Run } from '../../rules/checks/run.ts'
 import { sortSteps } from '../../rules/checks/step-order.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
+import { isLost } from '../../rules/checks/values/link-traffic.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { labelMessages } from '../../rules/scenarios/messages.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
@@ -29,6 +31,8 @@ type Experiment = {
   step: Step & Required<Pick<Step, 'passesIf'>>
   /** A step that points at one of these is about the same thing. */
   events: TraceEvent[]
+  /** Set if a pass would show only that the change shifted the random losses. */
+  mayBeLuck?: boolean
 }
 
 const eventBudget = 20_000
@@ -65,7 +69,8 @@ export async function addCounterfactual(options: CounterfactualOptions): Promise
   }
   for (const listExperiments of [deliverLostMessages, loseDeliveredMessages, removeFaults]) {
     const found = await findOnlyPass(listExperiments(failingRun))
-    if (found) return { run, finding: { ...finding, steps: markStep(finding.steps, found) } }
+    if (found && !found.mayBeLuck)
+      return { run, finding: { ...finding, steps: markStep(finding.steps, found) } }
   }
   return failingRun
 }
@@ -117,9 +122,18 @@ function loseDeliveredMessages(failingRun: FailingRun): Experiment[] {
         // The message does its harm when it arrives.
         step: { ...step.received(message), passesIf: 'lost' },
         events: [message.event, ...message.deliveries],
+        mayBeLuck: wasAnswerLost(run, message),
       }
     },
   )
+}
+
+function wasAnswerLost(run: Run, request: SentMessage): boolean {
+  const { src, dest } = request.event
+  const answers = run
+    .messages({ from: dest, to: src })
+    .filter((answer) => answer === request.reply || run.triggerOf(answer).message === request)
+  return answers.length > 0 && answers.every(isLost)
 }
 
 /** Shrinking keeps only the faults that the failure needs, so this is news only if the steps leave the fault out. */

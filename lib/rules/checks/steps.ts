@@ -9,9 +9,9 @@ import {
 } from '../../common/format.ts'
 import { type Body, isClient, isHeader, isService, type Value } from '../../simulator/protocol/message.ts'
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
-import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { type EventOf, isDiscard, type TraceEvent } from '../../simulator/trace/event.ts'
 import { envelopeBytes } from '../../simulator/trace/metrics.ts'
-import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
+import { isLateReply, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { type ExcerptFocus, formatExcerpt } from './excerpt.ts'
 import type { StateComparison } from './state-comparison.ts'
 
@@ -135,17 +135,15 @@ export const step = {
   sent({ event, deliveries, drops }: SentMessage, value?: Value): Step {
     const payload = value === undefined ? formatBody(event.body) : formatValue(value)
     // If one copy of a duplicated message arrived, only a drop by the receiver matters.
-    const drop = drops.find(
-      ({ reason }) => deliveries.length === 0 || reason === 'filter' || reason === 'unhandled',
-    )
+    const drop = drops.find((other) => deliveries.length === 0 || isDiscard(other))
     const outcome = drop === undefined ? '' : ` ${describeDrop(drop, event.body)}`
     return restateMessage(event, `${event.src} sent ${payload} to ${event.dest}.${outcome}`, value)
   },
 
-  /** A message's first delivery. Falls back to `sent` if it never arrived. A long message is quoted around `focus`. */
+  /** A message's first delivery. Falls back to `sent` if it never arrived, or came too late. A long message is quoted around `focus`. */
   received(message: SentMessage, value?: Value, focus?: ExcerptFocus): Step {
     const [delivery] = message.deliveries
-    if (delivery === undefined) return step.sent(message, value)
+    if (delivery === undefined || isLateReply(message)) return step.sent(message, value)
     const { body } = message.event
     const payload = value === undefined ? formatBody(body, focus) : formatValue(value)
     // An arrow's label wouldn't show the part that `focus` brought into the quote.
@@ -248,6 +246,8 @@ function describeDrop({ reason, src, dest }: EventOf<'drop'>, body: Body): strin
       return `${dest}'s node.filter rejected the message.`
     case 'unhandled':
       return `${dest} has no handler for "${body.type}".`
+    case 'timed-out':
+      return `It arrived after ${dest}'s request had timed out.`
     case 'too-large':
       return `The message had ${pluralize(envelopeBytes(src, dest, body), 'byte')}, so the network dropped it.`
     case 'no-such-node':

@@ -76,8 +76,11 @@ export type SourceOutline = {
   functions: { first: number; last: number }[]
   /** Statements, arrow bodies and operands, each on its first line. One that `canResume` has an `await` or a `yield`. */
   statements: (ColumnRange & { line: number; canResume: boolean })[]
-  /** Each `for…of`, `for…in` and `forEach`, with the code of its collection and the first statement of its body. */
-  loops: { start: SourcePosition; body: SourcePosition; collection: string }[]
+  /**
+   * Each `for…of`, `for…in` and `forEach`, with the code of its collection and the first statement of its body. `line` has
+   * the `for` or the `forEach`, which may end a chain of calls.
+   */
+  loops: { start: SourcePosition; line: number; body: SourcePosition; collection: string }[]
   reusedNames: string[]
 }
 

@@ -2,6 +2,7 @@ import type { NodePort } from '../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import type { JsonFactory } from '../../simulator/protocol/json-copy.ts'
 import type { Body, Message } from '../../simulator/protocol/message.ts'
+import type { DiscardReason } from '../../simulator/trace/event.ts'
 import type { Inspector } from './inspector.ts'
 
 export type Environment = { readonly [name: string]: string | undefined }
@@ -47,7 +48,7 @@ export type HostBridge = {
   hash(algorithm: string, bytes: string): string
   loadLibrary: LibraryLoader
   fail(activity: string, error: string, stack: string): void
-  dropMessage(reason: 'filter' | 'unhandled'): void
+  dropMessage(reason: DiscardReason): void
   /** Set only while the program's code is being recorded. */
   recordDiscardedReply: ((dest: string, body: Body, size: number) => void) | undefined
 }

@@ -62,21 +62,25 @@ function listStatements(nodes: Syntax[]): SourceOutline['statements'] {
 /** Leaves out a loop that may wait for its collection, because its body then starts in a later call. */
 function listLoops(text: string, nodes: Syntax[]): SourceOutline['loops'] {
   return nodes.flatMap((node) => {
-    const { right, body } = (/^For(Of|In)/.test(node.type) ? node : matchForEach(node)) as LoopParts
+    const { right, body, property } = (/^For(Of|In)/.test(node.type) ? node : matchForEach(node)) as LoopParts
     if (!right || !body || node.await || canResume(right)) return []
     const first = body.type === 'BlockStatement' ? (body.body as Syntax[])[0] : body
     // A recording doesn't say whether these ran.
     if (!first || /^(TS|Function|Empty|Block)/.test(first.type)) return []
-    return { start: node.loc.start, body: first.loc.start, collection: text.slice(right.start, right.end) }
+    const { start } = node.loc
+    const { line } = property?.loc.start ?? start
+    return { start, line, body: first.loc.start, collection: text.slice(right.start, right.end) }
   })
 }
 
-type LoopParts = { right?: Syntax; body?: Syntax }
+type LoopParts = { right?: Syntax; body?: Syntax; property?: Syntax }
 
 function matchForEach({ type, expression }: Syntax) {
   if (type !== 'ExpressionStatement' || expression?.type !== 'CallExpression') return {}
   const { object, property } = expression.callee as Syntax
-  return property?.name === 'forEach' ? { right: object, body: expression.arguments?.[0]?.body } : {}
+  return property?.name === 'forEach'
+    ? { right: object, property, body: expression.arguments?.[0]?.body }
+    : {}
 }
 
 const canResume = (node: Syntax) =>

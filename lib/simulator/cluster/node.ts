@@ -2,6 +2,7 @@ import { findContractViolation } from '../protocol/contract.ts'
 import { type Body, isClient, isStartupTopology, type Message, maxIdLength } from '../protocol/message.ts'
 import { createRng } from '../random.ts'
 import { getEpochMs } from '../trace/clock.ts'
+import type { DiscardReason } from '../trace/event.ts'
 import { isLargeCluster, type KeyObserverConfig, type Plan } from '../trace/plan.ts'
 import { getClockOriginMs, getTimerStartMs } from '../trace/start-times.ts'
 import type { EventCause } from './cause.ts'
@@ -22,7 +23,7 @@ export type SimContext = {
   onLog(node: SimNode, text: string, frame?: string): void
   keepsLogs(): boolean
   onError(node: SimNode, failure: UncaughtError): void
-  onDrop(reason: 'filter' | 'unhandled'): void
+  onDrop(reason: DiscardReason): void
   onInvalidProgram(detail: string): void
 }
 

@@ -1,4 +1,5 @@
 import type { Body, Message } from '../protocol/message.ts'
+import type { DiscardReason } from '../trace/event.ts'
 
 /** The services that the simulator provides to a program. Times are in milliseconds. */
 export type NodeHost = {
@@ -26,7 +27,7 @@ export type NodeHost = {
   /** False if the next log would be discarded, so formatting it would be wasted. */
   keepsLogs(): boolean
   fail(failure: UncaughtError): void
-  dropMessage(reason: 'filter' | 'unhandled'): void
+  dropMessage(reason: DiscardReason): void
 }
 
 /** `during` names the handler or timer that was running. */

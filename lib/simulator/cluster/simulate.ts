@@ -1,6 +1,7 @@
 import { type Body, isClient, isStartupTopology, type Message } from '../protocol/message.ts'
 import {
   createCutoffEnd,
+  type DiscardReason,
   type DropReason,
   getHandlerLabel,
   getObserverReadLabel,
@@ -267,7 +268,7 @@ export class Simulation implements SimContext {
     this.#finish({ kind: 'no-program', at: 0, detail })
   }
 
-  onDrop(reason: 'filter' | 'unhandled'): void {
+  onDrop(reason: DiscardReason): void {
     if (this.#receiving !== undefined) this.#drop(this.#receiving, reason)
   }
 

@@ -1,3 +1,4 @@
+import type { DiscardReason } from '../trace/event.ts'
 /** Connects the node runtime to its host: the simulator or a real process. Times are in milliseconds. */
 export type NodePort = {
   /** Capturing a stack trace costs more than sending a message. Set this if error locations aren't needed. */
@@ -19,8 +20,8 @@ export type NodePort = {
   log(text: string): void
   /** Reports an uncaught error. The stack of `registeredAt` shows where the handler was registered. */
   fail(error: unknown, activity: string, registeredAt?: Error): void
-  /** Reports that the current message was rejected by `node.filter` or has no handler. */
-  dropMessage(reason: 'filter' | 'unhandled'): void
+  /** Reports that the current message reached none of the program's handlers. */
+  dropMessage(reason: DiscardReason): void
   /** Reports a reply to a one-way message, which is never sent. */
   discardReply?(request: { src: string }, body: unknown): void
 }

@@ -21,6 +21,8 @@ export type RpcClient = { call: Node['rpc']; handleReply(message: Message): void
 
 export function createRpcClient(port: NodePort, timers: TimerRegistry): RpcClient {
   const pending: { [msgId: number]: PendingRequest } = Object.create(null)
+  /** The destinations of the requests that have timed out. */
+  const expired: { [msgId: number]: string } = Object.create(null)
   let lastMsgId = 0
 
   return {
@@ -34,6 +36,7 @@ export function createRpcClient(port: NodePort, timers: TimerRegistry): RpcClien
       return new PromiseConstructor((resolve, reject) => {
         const expire = () => {
           delete pending[msgId]
+          expired[msgId] = dest
           reject(timeoutError ?? createNodeError(0, text, true))
         }
         const timer = timers.set(timeoutMs, expire, false, 'an RPC timeout')
@@ -43,6 +46,7 @@ export function createRpcClient(port: NodePort, timers: TimerRegistry): RpcClien
     handleReply(message) {
       const msgId = message.body.in_reply_to as number
       const request = pending[msgId]
+      if (expired[msgId] === message.src) port.dropMessage('timed-out')
       // Ignore late replies and replies from the wrong node.
       if (request === undefined || request.dest !== message.src) return
       delete pending[msgId]

@@ -65,8 +65,7 @@ export type UnreadableReason =
 
 /**
  * `loss` is random loss, `partition` is the one named in the event's `by`, `manual` is a `drop-message` fault,
- * `crashed` means that the receiver was down, and `filter` means that `node.filter` rejected the message.
- * `too-large` exceeds the plan's `maxPacketBytes`.
+ * `crashed` means that the receiver was down, and `too-large` exceeds the plan's `maxPacketBytes`.
  */
 export type DropReason =
   | 'loss'
@@ -74,10 +73,19 @@ export type DropReason =
   | 'manual'
   | 'crashed'
   | 'sender-crashed'
-  | 'filter'
-  | 'unhandled'
   | 'no-such-node'
   | 'too-large'
+  | DiscardReason
+
+/**
+ * Why a node dropped a message after its delivery, so that no handler saw it. `filter` means that `node.filter` rejected
+ * it, and `timed-out` is a reply to a `node.rpc` that had already timed out.
+ */
+export type DiscardReason = 'filter' | 'unhandled' | 'timed-out'
+
+export function isDiscard({ reason }: EventOf<'drop'>): boolean {
+  return reason === 'filter' || reason === 'unhandled' || reason === 'timed-out'
+}
 
 /** The directed links that a partition blocks: from every node in `from` to every node in `to`. */
 export type PartitionLinks = { from: string[]; to: string[] }[]

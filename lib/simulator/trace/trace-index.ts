@@ -185,6 +185,11 @@ export function isForward(sent: SentMessage): boolean {
   return !sent.isReply
 }
 
+/** Whether a node's reply arrived after its request had timed out, so that the program never saw it. */
+export function isLateReply({ drops }: SentMessage): boolean {
+  return drops.some(({ reason }) => reason === 'timed-out')
+}
+
 export function isToOtherNode({ event: { src, dest } }: SentMessage): boolean {
   return src !== dest
 }

@@ -48,7 +48,7 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     // Before the other checks, in which a number that comes back as a string would look like a lost element.
     readsOnlyWrittenValues(workload),
-    rejectsRemovesOfAbsentElements,
+    rejectsRemovesOfAbsentElements(twoPhaseSet, { checksModel: true }),
     protocolCheck(
       'A read comes from memory, and an element stays in it until a client removes it.',
       hasValidReads,

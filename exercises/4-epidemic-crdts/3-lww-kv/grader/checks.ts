@@ -101,7 +101,10 @@ export function* readsMatchStore(run: Run) {
         reason: 'timestamp-changed',
         message:
           `${node} returned ${formatKeyValue(update)} with ts ${ts}. ` +
-          `The entry must keep its original ts, ${update.entry.ts}, on every node.`,
+          // We saw the ts in the reply to a write, which may not be the one that its node stored.
+          (update.isMerge
+            ? `The entry must keep its original ts, ${update.entry.ts}, on every node.`
+            : `The reply to that write had ts ${update.entry.ts}, and the two must match.`),
         // An entry ID only identifies events for an observed key.
         value: getStoreHistory(run).observedKeys.includes(update.key) ? update.entryId : undefined,
         key: update.key,

@@ -36,7 +36,7 @@ export default defineGrader({
       'A read comes from memory, and has each added element once, until a client removes it.',
       hasValidReads,
     ),
-    rejectsRemovesOfAbsentElements,
+    rejectsRemovesOfAbsentElements(orSet, { checksModel: false }),
     readsOwnAckedWrites(workload),
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
       judges: subjects.requestsInPartition,

@@ -106,6 +106,7 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
     )
     const example = wrongStates.find(({ node }) => node === write.node) ?? wrongStates[0]
     if (example === undefined) continue
+    yield* findMisreportedTimestamps(run, key)
     const { node, value: actual, at } = example
     const restart = findRestartBefore(run, write)
     const causeClause = causeClauses[cause] ?? 'the last fault'
@@ -123,6 +124,22 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
       expected: write.value,
       actual,
       steps: [...describeRestart(run, write), ...explainMissing(run, { write, node, deadline })],
+    })
+  }
+}
+
+/** The replies' timestamps decide which write should win. If a node stored another, then the replicas may be right. */
+function* findMisreportedTimestamps(run: Run, key: string) {
+  for (const write of getWrites(run).filter((other) => other.key === key)) {
+    const { node, entryId, ts, received, operation } = write
+    const stored = run.events('learn').find(({ cause, value }) => cause === received.id && value === entryId)
+    if (stored?.version === undefined || stored.version === ts) continue
+    yield failRequest(operation, {
+      reason: 'misreported-timestamp',
+      replyField: 'ts',
+      message:
+        `${node} replied to a write with ts ${ts}, but its reads had ${formatKeyValue(write)} ` +
+        `with ts ${format.value(stored.version)}. The two must match, because the ts decides which write wins.`,
     })
   }
 }

@@ -122,6 +122,7 @@ const failures = {
   lost: ': lost',
   'too-large': ': too large',
   discarded: ': discarded',
+  'timed-out': ': after the timeout',
   'no-such-node': ': no such node',
 }
 
@@ -136,7 +137,7 @@ function describeDrop(
   { nodes }: History,
 ): string {
   if (nodes.length > maxSmallTableNodes)
-    return `${group.length} ${failure === 'discarded' ? 'discarded' : 'lost'}`
+    return `${group.length} ${failure === 'discarded' || failure === 'timed-out' ? 'discarded' : 'lost'}`
   if (failure === 'discarded') return `${to} discards ${listValues(values)} from ${from}`
   if (failure !== 'lost') return `${from}'s message to ${to}${failures[failure]}`
   if (group.length === 1) return `${from}'s message to ${to} is lost`

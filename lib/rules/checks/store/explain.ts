@@ -2,7 +2,7 @@ import { formatType, formatValue } from '../../../common/format.ts'
 import type { Json, Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { ReplicaState } from '../../../simulator/trace/replica-state.ts'
-import { containsValue } from '../../../simulator/trace/trace-index.ts'
+import { containsValue, isLateReply } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import { Run } from '../run.ts'
@@ -89,7 +89,9 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
   }
 
   const messages = run.messages({ to: node, carrying: token, until: deadline })
-  const delivered = messages.find(({ deliveries }) => deliveries.some(({ at }) => at <= deadline))
+  const delivered = messages.find(
+    (message) => !isLateReply(message) && message.deliveries.some(({ at }) => at <= deadline),
+  )
   if (delivered !== undefined) {
     const describe = delivered.drops.length > 0 ? step.sent : step.received
     return [{ ...describe(delivered, token), value }, notStored]

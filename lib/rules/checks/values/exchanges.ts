@@ -3,28 +3,23 @@
 
 import { groupBy } from '../../../common/collections.ts'
 import { formatValue } from '../../../common/format.ts'
-import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
+import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
+import { explainLateReplies } from './late-replies.ts'
 import {
   formatDeadline,
   formatInterval,
+  type Gap,
   hasArrived,
+  hasPayload,
   isAfter,
   isLost,
   isStillRepeating,
   minRounds,
-  type StalledLink,
 } from './link-traffic.ts'
-
-/** `from` has something that `to` lacks. `value` is how that appears in messages, if it can be recognized there. */
-export type Gap = Pick<StalledLink, 'from' | 'to' | 'since' | 'until' | 'deadline' | 'reachableAt'> & {
-  value?: Value | undefined
-  /** The element of a removal. A message that mentions it may carry its add instead, so it only chooses the code to open on. */
-  element?: Value | undefined
-}
 
 /** A request, and the messages with which the two nodes then answered each other. */
 type Exchange = [SentMessage, ...SentMessage[]]
@@ -64,9 +59,6 @@ const indexTraffic = memoizePerRun((run: Run) => {
   }
   return { responses, timerTypes, answeredTypes }
 })
-
-const hasPayload = ({ event: { body } }: SentMessage) =>
-  body.type !== 'error' && Object.keys(body).some((field) => !isHeader(field))
 
 /** The last exchange in each direction. Undefined unless the node that lacks something has asked, or could have. */
 export function findExchanges(run: Run, gap: Gap): Exchanges | undefined {
@@ -135,14 +127,31 @@ function findLastExchange(run: Run, gap: Gap, requests: SentMessage[]): Exchange
   const exchanges = byDeadline.length > 0 ? byDeadline : all
   return (
     exchanges.findLast((exchange) => exchange.some((message) => offersValue(gap, message))) ??
+    findBeforeCursorMoved(gap, exchanges) ??
     exchanges.findLast(([, response]) => response && hasPayload(response)) ??
     exchanges.findLast(([request]) => hasPayload(request)) ??
     exchanges.at(-1)
   )
 }
 
+/**
+ * The last exchange before the lacking node's request changed, if it then stayed the same. A request such as a cursor says what the
+ * node has, and once it has moved past a value, correct code wouldn't send that value either.
+ */
+function findBeforeCursorMoved(gap: Gap, exchanges: Exchange[]): Exchange | undefined {
+  const last = exchanges.at(-1)
+  if (last?.[0].event.src !== gap.to || last.some((message) => isMention(gap, message))) return undefined
+  const series = exchanges.filter(([{ event }]) => event.body.type === last[0].event.body.type)
+  const contents = series.map(([{ event }]) => getContentKey(event.body))
+  const index = contents.findLastIndex((content) => content !== contents.at(-1))
+  return index < series.length - minRounds ? series[index] : undefined
+}
+
 const offersValue = ({ from, value }: Gap, { event }: SentMessage) =>
   value !== undefined && event.src === from && containsValue(event.body, value)
+
+const isMention = (gap: Gap, message: SentMessage) =>
+  offersValue({ ...gap, value: gap.element ?? gap.value }, message) && hasArrived(message)
 
 const changedReads = (run: Run, message: SentMessage) =>
   run.events('learn', 'forget').some((change) => run.triggerOf(change).message === message)
@@ -154,13 +163,13 @@ const changedReads = (run: Run, message: SentMessage) =>
 export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Step[] {
   const { from, to, until, value, element = value } = gap
   const { ofHolder, ofLacker, isAnswered, silence } = exchanges
-  const shown = [ofLacker, ofHolder].filter((exchange) => exchange !== undefined)
-  const isBothWays = shown.length === 2
+  const isBothWays = ofLacker !== undefined && ofHolder !== undefined
+  // If the node asked and got it, then the other direction adds nothing.
+  const wasBrought = isAnswered && ofLacker?.some((message) => isMention(gap, message))
+  const shown = [ofLacker, wasBrought ? undefined : ofHolder].filter((exchange) => exchange !== undefined)
   const isRequest = (message: SentMessage) => shown.some(([request]) => request === message)
   const findLastOffer = (exchange?: Exchange) => exchange?.findLast(({ event }) => event.src === from)
-  const mentions = shown
-    .flat()
-    .filter((message) => offersValue({ ...gap, value: element }, message) && hasArrived(message))
+  const mentions = shown.flat().filter((message) => isMention(gap, message))
   const carriers = value === undefined ? [] : mentions
   // This is the exchange that should have closed the gap, if nodes do what they seem to.
   const main = (isAnswered ? ofLacker : ofHolder) ?? []
@@ -173,6 +182,8 @@ export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Ste
     if (carriers.includes(message))
       return `${subject} contained ${formatValue(value)}, and ${to} didn't store it.`
     if (silence || !isBothWays) return undefined
+    // If requests are answered, then it's an answer that should have had the value.
+    if (isAnswered && isRequest(message)) return undefined
     if (value !== undefined)
       return shown.map(findLastOffer).includes(message)
         ? `${subject} didn't contain ${formatValue(value)}.`
@@ -211,6 +222,8 @@ export function describeExchanges(run: Run, gap: Gap, exchanges: Exchanges): Ste
  * it keeps `asPush`, the steps that explain the gap if nodes push.
  */
 export function explainByExchanges(run: Run, gap: Omit<Gap, 'value'>, asPush: Step[]): Step[] {
+  const lateReplies = explainLateReplies(run, gap)
+  if (lateReplies) return lateReplies
   const exchanges = findExchanges(run, gap)
   if (exchanges === undefined) return asPush
   const steps = describeExchanges(run, gap, exchanges)

@@ -1,7 +1,7 @@
 import { groupBy, pairwise } from '../../../common/collections.ts'
 import { formatTime } from '../../../common/format.ts'
-import type { Value } from '../../../simulator/protocol/message.ts'
-import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
+import { type EventOf, isDiscard, type TraceEvent } from '../../../simulator/trace/event.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
@@ -23,6 +23,13 @@ export type StalledLink = {
   isEncoded: boolean
 }
 
+/** `from` has something that `to` lacks. `value` is how that appears in messages, if it can be recognized there. */
+export type Gap = Pick<StalledLink, 'from' | 'to' | 'since' | 'until' | 'deadline' | 'reachableAt'> & {
+  value?: Value | undefined
+  /** The element of a removal. A message that mentions it may carry its add instead, so it only chooses the code to open on. */
+  element?: Value | undefined
+}
+
 /** The number of timer-driven messages that shows that a node sends periodically. */
 export const minRounds = 3
 const maxLostShown = 2
@@ -33,8 +40,11 @@ export function isAfter({ id }: TraceEvent, since: TraceEvent): boolean {
 }
 
 export function hasArrived({ deliveries, drops }: SentMessage): boolean {
-  return deliveries.length > 0 && !drops.some(({ reason }) => reason === 'filter' || reason === 'unhandled')
+  return deliveries.length > 0 && !drops.some(isDiscard)
 }
+
+export const hasPayload = ({ event: { body } }: SentMessage) =>
+  body.type !== 'error' && Object.keys(body).some((field) => !isHeader(field))
 
 export function isLost(message: SentMessage | undefined): boolean {
   return message !== undefined && message.drops.length > 0 && !hasArrived(message)

@@ -14,6 +14,7 @@ import { type Step, step } from '../steps.ts'
 import { findPayloadValues } from '../values-in-message.ts'
 import { customEncodingNote } from './encoded-values.ts'
 import { describeExchanges, findExchanges } from './exchanges.ts'
+import { explainLateReplies } from './late-replies.ts'
 import {
   carriesValues,
   findNextExchange,
@@ -55,11 +56,14 @@ type LinkHistory = Attempts & {
 }
 
 /**
- * Explains why a value didn't cross a link, with the first of these that applies: a copy got through or is in flight, the
- * sender lost the value, the receiver sends requests too, or the sender stopped retrying. Otherwise, it shows the link's
- * later traffic, and what that lacked. It quotes the program's messages, and doesn't guess what they mean.
+ * Explains why a value didn't cross a link, with the first of these that applies: replies came too late, a copy got through
+ * or is in flight, the sender lost the value, the receiver sends requests too, or the sender stopped retrying. Otherwise, it
+ * shows the link's later traffic, and what that lacked. It quotes the program's messages, and doesn't guess what they mean.
  */
 export function explainStalledLink(run: Run, link: StalledLink): Step[] {
+  const lateReplies = explainLateReplies(run, link)
+  if (lateReplies) return lateReplies
+
   const attempts = findAttempts(run, link)
   const { copies, transmission, lost } = attempts
   const steps = lost.map((message) => step.sent(message))
@@ -155,7 +159,7 @@ function describeRequests(run: Run, link: StalledLink, history: LinkHistory): St
   ]
   const at = exchanges.ofHolder ? history.retryableAt : Math.max(...steps.map((other) => other.at))
   if (link.isEncoded) return [...steps, describeEncodedSends(run, link, at)]
-  if (exchanges.silence || (exchanges.isAnswered && exchanges.ofHolder)) return steps
+  if (exchanges.silence) return steps
   const text = describeUnsent(run, link, history) + describeBatches(run, link, lastId)
   return [...steps, step.missing(at, text, toSubject(link))]
 }

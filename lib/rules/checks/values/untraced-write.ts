@@ -3,6 +3,7 @@ import { formatList, formatTime, pluralize } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
+import { explainLateReplies } from './late-replies.ts'
 import { hasArrived, isAfter } from './link-traffic.ts'
 
 const maxTypesShown = 2
@@ -23,6 +24,8 @@ export function explainUntracedWrite(
   const since = holders.find((holder) => findSince(holder, holder.node, node).length > 0) ?? holders[0]
   if (since === undefined) return []
   const from = since.node
+  const lateReplies = explainLateReplies(run, { from, to: node, since, until: deadline })
+  if (lateReplies) return lateReplies
   const outgoing = findSince(since, from, node)
   const byType = [...groupBy(outgoing, ({ event }) => event.body.type)]
   const examples = [...byType.slice(0, maxTypesShown).map(([, group]) => group), findSince(since, node, from)]

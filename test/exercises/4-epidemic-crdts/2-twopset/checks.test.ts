@@ -58,12 +58,14 @@ const simulateOneNode = (options: SetOptions, operations: PlannedOperation[]) =>
   simulate(options, operations, { nodes: ['n1'], until: 1000 })
 
 describe('removal checks', () => {
+  const repliesToRemoves = rejectsRemovesOfAbsentElements(twoPhaseSet, { checksModel: true })
+
   it('require an error for an absent element', () => {
-    expect(rejectsRemovesOfAbsentElements.evaluate(simulate({}, [request(10, 'remove', 1)]))).toEqual({
+    expect(repliesToRemoves.evaluate(simulate({}, [request(10, 'remove', 1)]))).toEqual({
       kind: 'holds',
     })
     const run = simulate({ rejectRemove: 'never' }, [request(10, 'remove', 1)])
-    expect(rejectsRemovesOfAbsentElements.evaluate(run)).toMatchObject({
+    expect(repliesToRemoves.evaluate(run)).toMatchObject({
       reason: 'invalid-remove-accepted',
       at: 10,
       value: 1,
@@ -72,7 +74,7 @@ describe('removal checks', () => {
 
   it('require success for a present element', () => {
     const run = simulate({ rejectRemove: 'always' }, [request(10, 'add', 1), request(20, 'remove', 1)])
-    expect(rejectsRemovesOfAbsentElements.evaluate(run)).toMatchObject({
+    expect(repliesToRemoves.evaluate(run)).toMatchObject({
       reason: 'valid-remove-rejected',
       at: 20,
       value: 1,
