@@ -21,6 +21,7 @@ export {
 } from '../../rules/checks/values/convergence-deadline.ts'
 export { customEncodingNote, usesCustomEncoding } from '../../rules/checks/values/encoded-values.ts'
 export { explainByExchanges } from '../../rules/checks/values/exchanges.ts'
+export { explainLateReplies } from '../../rules/checks/values/late-replies.ts'
 export { checkMergeLaws, type MergeLawsSpec } from '../../rules/checks/values/merge-laws.ts'
 export {
   describeArrival,

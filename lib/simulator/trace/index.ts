@@ -20,6 +20,7 @@ export { getStartMs, getTimerStartMs } from './start-times.ts'
 export {
   containsValue,
   isAcknowledged,
+  isLateReply,
   isToOtherNode,
   type Operation,
   type SentMessage,

@@ -38,6 +38,8 @@ async function explain(
   const calls = events[opensOn]?.calls ?? []
   return {
     arrows: events.filter(({ arrow }) => arrow).flatMap(describe),
+    dropped: events.filter(({ arrow }) => arrow?.outcome === 'dropped').flatMap(describe),
+    changes: events.flatMap(({ changes }) => changes.map(({ text }) => text)),
     handled: calls.flatMap(describe),
     accused: events.flatMap(({ kind, node }) => (kind === 'missing' ? node : [])),
     opensOnNode: calls[0]?.node,
@@ -54,6 +56,7 @@ const removal = {
   scenario: 'in-flight',
   operations: [send(100, { type: 'add', element: 1111 }), send(900, { type: 'remove', element: 1111 })],
 }
+const write = { scenario: 'partition', operations: [send(100, { type: 'write', key: 'x', value: 1111 })] }
 const count = {
   scenario: 'increments',
   operations: [100, 900].map((at) => send(at, { type: 'add', delta: 1 })),
@@ -66,11 +69,50 @@ it.each([
   ['4.2-shared-cursor', removal, ['pull', 'pull_ok']],
   ['5.3-pull-tags', removal, ['pull', 'pull_ok']],
   ['5.5-pull-versions', count, ['pull', 'pull_ok']],
-])('%s shows an exchange and a handler in each direction', async (name, plan, types) => {
+])('%s shows an exchange in each direction, and its handler once', async (name, plan, types) => {
   const { arrows, handled } = await explain(name, plan)
   const bothWays = (type = '') => [`${type} n1>n2`, `${type} n2>n1`]
   expect(arrows).toEqual(expect.arrayContaining(types.flatMap(bothWays)))
-  expect(handled).toEqual(expect.arrayContaining(bothWays(types[0])))
+  expect(handled.filter((message) => bothWays(types[0]).includes(message))).toHaveLength(1)
+})
+
+it('shows only the exchange that brought the value, if the node ignored it', async () => {
+  const source = readProgram('1.3-pull-inverted')
+    .replace('theirs.has(v)', '!theirs.has(v)')
+    .replace('of reply.missing', 'of []')
+  const { arrows, handled } = await explain('1.3', value, source)
+  expect(arrows).toEqual(['pull n2>n1', 'pull_ok n1>n2'])
+  expect(handled[0]).toBe('pull_ok n1>n2')
+})
+
+it('shows the exchange that moved a cursor past the value', async () => {
+  const { changes } = await explain('1.5-cursor-offbyone', { ...value, scenario: 'one-way' })
+  expect(changes).toContain('cursors.n1 = 1')
+})
+
+/** Makes every reply late from the plan's last request on. */
+function shortenTimeouts(name: string, { operations }: Pick<Plan, 'operations'>): string {
+  const timeoutMs = `performance.now() < ${operations.at(-1)?.at} - 50 ? 1000 : 1`
+  return readProgram(name)
+    .replace('node.rpc(', 'rpc(')
+    .replace(
+      /export default.*/,
+      `$&\n  const rpc = (peer, body) => node.rpc(peer, body, { timeoutMs: ${timeoutMs} })`,
+    )
+}
+
+it.each([
+  ['1.3-pull-inverted', value],
+  ['4.2-shared-cursor', removal],
+  ['4.3-versions-haskey', write],
+  ['5.3-pull-tags', removal],
+  ['5.5-pull-versions', count],
+])('%s opens on a request whose reply comes after its timeout', async (name, plan) => {
+  const { arrows, dropped, handled, opensOnNode } = await explain(name, plan, shortenTimeouts(name, plan))
+  expect(arrows).toEqual(['pull n2>n1', 'pull_ok n1>n2'])
+  expect(dropped).toEqual(['pull_ok n1>n2'])
+  expect(handled).not.toContain('pull_ok n1>n2')
+  expect(opensOnNode).toBe('n2')
 })
 
 it.each([

@@ -86,6 +86,16 @@ it('calls a collection empty only if its loop ran, and found no items', async ()
   expect(notes).toEqual(['new Set() is empty', 'new Map().keys() is empty', 'targets is empty'])
 })
 
+it('puts the note about an empty chain of calls on its forEach', async () => {
+  const chain = `node.nodeIds
+      .filter((id) => id === '')
+      .forEach((id) => seen.add(id))
+    const targets`
+  const { event } = await explain('1.3', 'pair', spliced.replace('const targets', chain))
+  const lines = listEventLines(event).filter(({ notes }) => notes.includes('nothing to loop over'))
+  expect(lines.map(({ text }) => text.trim())).toEqual(['.forEach((id) => seen.add(id))'])
+})
+
 it('marks a call as having thrown only if it threw', async () => {
   const throwing = spliced.replace('seen.add(message)', 'seen.push(message)')
   const { event: crash } = await explain('1.3', 'pair', throwing)

@@ -20,7 +20,11 @@ async function explain(bodies: object[], condition: string, overrides: Partial<P
     for (const body of ${JSON.stringify(bodies)}) node.send('n2', { type: 'note', ...body })
     return { type: 'broadcast_ok' }
   })
-  node.on('note', ({ id }: any) => void got.push(id))
+  node.on('note', ({ id, wantsAnswer }: any) => {
+    got.push(id)
+    if (wantsAnswer) node.send('n1', { type: 'answer' })
+  })
+  node.on('answer', () => {})
   node.after(500, () => node.id === 'n2' && ${condition} && node.log('done'))
 }`)
   const plan = createPlan({ operations: [broadcast(100, 'n1', 7)], until: 1000, ...overrides })
@@ -57,6 +61,12 @@ it('finds the lost message whose arrival makes the run pass', async () => {
 
 it('finds the delivered message whose loss makes the run pass', async () => {
   expect(await explain(notes, "!got.includes('a')", {})).toEqual([['lost', 'a']])
+})
+
+it('says nothing about losing a message whose answer was lost anyway', async () => {
+  const request = [{ id: 'a', wantsAnswer: true }]
+  expect(await explain(request, "!got.includes('a')", {})).toEqual([['lost', 'a']])
+  expect(await explain(request, "!got.includes('a')", { deliveryDelays: { 'n2>n1#1': [] } })).toEqual([])
 })
 
 it('finds a fault that the steps leave out', async () => {

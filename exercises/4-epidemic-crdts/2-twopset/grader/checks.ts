@@ -4,6 +4,7 @@ import {
   customEncodingNote,
   describeReorderedRemoval,
   explainByExchanges,
+  explainLateReplies,
   explainReappearance,
   findRemovals,
   findReorderedRemoval,
@@ -13,7 +14,15 @@ import {
   senderHadValue,
   usesCustomEncoding,
 } from '#sets'
-import { type Contract, containsValue, isAcknowledged, type Operation, type Value, valueKey } from '#trace'
+import {
+  type Contract,
+  containsValue,
+  isAcknowledged,
+  isLateReply,
+  type Operation,
+  type Value,
+  valueKey,
+} from '#trace'
 import { baseWorkload } from '../../../shared/sets.ts'
 
 export const contract: Contract = {
@@ -153,6 +162,9 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const label = format.value(value)
   const latest = findResurrections(run).findLast((found) => found.node === node && found.value === value)
   if (latest) return explainReappearance(run, twoPhaseSet, latest.reappearance)
+  const link = { from: removal.node, to: node }
+  const since = removal.sent.deliveries[0] ?? removal.sent.event
+  const gap = { ...link, since, until: deadline, element: value }
   const appearance = run.replicas.learned(value).get(node)
   if (appearance && appearance.at > deadline) {
     const text = `${label} appeared on ${node}, although its tombstone should have been there by ${format.time(deadline)}.`
@@ -160,8 +172,9 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
     const mention = run
       .messages({ to: node, carrying: value })
       .find(({ event, deliveries: [first] }) => event.at >= ackAt && first && first.at <= deadline)
+    const received = mention ? [{ ...step.received(mention, undefined, { value }), value }] : []
     return [
-      ...(mention ? [{ ...step.received(mention, undefined, { value }), value }] : []),
+      ...(explainLateReplies(run, gap) ?? received),
       ...(message ? [step.received(message, undefined, { value })] : []),
       step.event(appearance, text, value),
     ]
@@ -171,7 +184,7 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const received = run
     .messages({ to: node })
     .filter(({ event, deliveries }) => event.at >= ackAt && deliveries[0])
-    .filter((message) => !senderHadValue(run, message, value))
+    .filter((message) => !senderHadValue(run, message, value) && !isLateReply(message))
   if (received.length > 0 && usesCustomEncoding(run))
     return [notRemoved, step.note(deadline, customEncodingNote)]
   const reordered = findReorderedRemoval(run, value, removal, node)
@@ -179,10 +192,8 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const mentions = received.filter(({ event }) => containsValue(event.body, value))
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
   const text = `${removal.node}'s removal of ${label} hadn't reached ${node}.`
-  const link = { from: removal.node, to: node }
   const asPush = lastMention?.deliveries[0]
     ? [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
     : [step.missing(deadline, text, { node: removal.node, link, value })]
-  const since = removal.sent.deliveries[0] ?? removal.sent.event
-  return explainByExchanges(run, { ...link, since, until: deadline, element: value }, asPush)
+  return explainByExchanges(run, gap, asPush)
 }

@@ -1,7 +1,7 @@
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { fireAndForget, neverForwards } from '#mistakes'
 import { compareEntries, formatKeyValue } from '#stores'
-import { createClockReader } from '#trace'
+import { createClockReader, isLateReply } from '#trace'
 import { findInvisibleUpdates, findReplacements, findWrongEntry, getLosingWrites } from './checks.ts'
 import {
   findRestampedUpdate,
@@ -204,7 +204,7 @@ function* citeUnbrokenTie(run: Run, finding: Violation) {
   const keepsOwn = (own: Update, { value }: Update) =>
     storedUpdateAt(run, own.node, own.key) === own &&
     (typeof value === 'string' || typeof value === 'number') &&
-    run.messages({ to: own.node, carrying: value }).some(({ deliveries }) => deliveries.length > 0)
+    run.messages({ to: own.node, carrying: value }).some((sent) => sent.deliveries[0] && !isLateReply(sent))
   for (const loser of writes) {
     const isTie = loser.node !== winner.node && loser.key === winner.key && loser.entry.ts === winner.entry.ts
     if (!isTie || !keepsOwn(loser, winner) || !keepsOwn(winner, loser)) continue

@@ -1,7 +1,7 @@
 // Why a node lacks a write. The checks and the mistake detectors share these observations.
 import { format, type Run, type Step, step } from '#checks'
 import { describeWrite, explainMissingWrite, findEntryToken, formatKeyValue, getStoreHistory } from '#stores'
-import type { EventOf, SentMessage, StoreWrite } from '#trace'
+import { type EventOf, isLateReply, type SentMessage, type StoreWrite } from '#trace'
 import { getWrites, listWinners } from './model.ts'
 
 /** A write that `node` lacks at `deadline`. */
@@ -54,7 +54,7 @@ export function findLateProgress(run: Run, { node, deadline }: MissingWrite) {
   let writeCount = 0
   for (const message of run.messages({ to: node, since })) {
     const arrivedAt = message.deliveries[0]?.at ?? Infinity
-    const carried = arrivedAt <= deadline ? listCarried(message, unsent) : []
+    const carried = arrivedAt <= deadline && !isLateReply(message) ? listCarried(message, unsent) : []
     if (carried.length === 0) continue
     unsent = unsent.filter((write) => !carried.includes(write))
     if (arrivedAt < deadline - lateMs) continue
@@ -79,7 +79,7 @@ export function findGap(run: Run, missing: MissingWrite): Gap | undefined {
   if (listCarriers(run, missing)?.length !== 0) return undefined
   const own = listWinners(run, deadline).filter((other) => other.node === write.node)
   for (const message of run.messages({ to: node, since: write.received.at })) {
-    if (!message.deliveries.some(({ at }) => at <= deadline)) continue
+    if (isLateReply(message) || !message.deliveries.some(({ at }) => at <= deadline)) continue
     const carried = listCarried(message, own)
     const later = carried.filter(({ received }) => received.id > write.received.id)
     if (later.length === 0) continue

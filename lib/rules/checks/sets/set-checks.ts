@@ -1,5 +1,6 @@
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
+import { isLateReply } from '../../../simulator/trace/trace-index.ts'
 import { describeTrigger, isTrigger } from '../deviation.ts'
 import { type Finding, fail, holds, skip } from '../finding.ts'
 import type { Run } from '../run.ts'
@@ -190,7 +191,8 @@ function describeLastChance(run: Run, { element, others }: Divergence, node: str
     if (event.dest !== node || event.at <= storedAt || event.at > deadline || !others.includes(event.src))
       return false
     const removal = element.changes.findLast((change) => change.node === event.src)
-    return removal !== undefined && removal.id < run.messageOf(event).event.id
+    const message = run.messageOf(event)
+    return removal !== undefined && removal.id < message.event.id && !isLateReply(message)
   })
   return (
     delivery &&

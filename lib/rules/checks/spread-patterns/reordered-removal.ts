@@ -1,6 +1,11 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import { containsValue, type Operation, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import {
+  containsValue,
+  isLateReply,
+  type Operation,
+  type SentMessage,
+} from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 
 export type ReorderedRemoval = { removed: DeliveredMessage; added: DeliveredMessage }
@@ -32,7 +37,7 @@ export function findReorderedRemoval(
   for (const message of index.serverMessages) {
     const [arrival] = message.deliveries
     if (message.event.dest !== node || arrival === undefined || arrival.id >= delivery.id) continue
-    if (containsValue(message.event.body, value) && isRemoval(message))
+    if (containsValue(message.event.body, value) && !isLateReply(message) && isRemoval(message))
       return { removed: { sent: message, delivery: arrival }, added: { sent, delivery } }
   }
   return undefined

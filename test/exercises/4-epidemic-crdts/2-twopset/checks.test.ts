@@ -81,6 +81,18 @@ describe('removal checks', () => {
     })
   })
 
+  it("blame the element's return, and not the rejection of its second remove", () => {
+    const requests = ['add', 'remove', 'add', 'remove'].map((type, index) => request(10 + index, type, 1))
+    const run = simulateOneNode({ readsIgnoreTombstone: true }, requests)
+    expect(repliesToRemoves.evaluate(run)).toEqual({ kind: 'holds' })
+    expect(applyRule(staysRemoved, run)).toMatchObject({ reason: 'element-resurrected', at: 12 })
+    // Task 5.3 has no other check that would fail this run.
+    expect(rejectsRemovesOfAbsentElements(twoPhaseSet, { checksModel: false }).evaluate(run)).toMatchObject({
+      reason: 'differs-from-model',
+      at: 12,
+    })
+  })
+
   it('fail when tombstones are not gossiped', () => {
     expect(applyRule(removalsConverge, simulate({ gossip: 'adds only' }))).toMatchObject({
       reason: 'removal-not-propagated',

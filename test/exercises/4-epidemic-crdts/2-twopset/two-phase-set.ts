@@ -7,6 +7,8 @@ export type SetOptions = {
   /** Deletes elements instead of keeping tombstones, either always or only for remove requests. */
   hardDelete?: 'always' | 'on remove'
   addClearsTombstone?: boolean
+  /** Reads return an element that was added again, although a remove still sees its tombstone. */
+  readsIgnoreTombstone?: boolean
   mergeClearsTombstones?: boolean
   /** Which tombstones a merge keeps. Defaults to all. */
   keepTombstones?: 'known elements' | 'none'
@@ -23,11 +25,13 @@ export function createTwoPhaseSet(options: SetOptions = {}): ProgramMain {
   return (node: Node) => {
     const added = new Set<Value>()
     const removed = new Set<Value>()
+    const addedAgain = new Set<Value>()
     const getElements = () => [...added].filter((element) => !removed.has(element))
     const remove = (element: Value) =>
       hardDelete === 'always' ? added.delete(element) : removed.add(element)
     node.on('add', ({ element }) => {
       if (options.addClearsTombstone) removed.delete(element)
+      if (options.readsIgnoreTombstone && removed.has(element)) addedAgain.add(element)
       added.add(element)
       return { type: 'add_ok' }
     })
@@ -48,7 +52,7 @@ export function createTwoPhaseSet(options: SetOptions = {}): ProgramMain {
       if (options.mergeClearsTombstones) for (const element of add_set) removed.delete(element)
       return { type: 'merge_ok' }
     })
-    node.on('read', () => ({ type: 'read_ok', elements: filterRead(getElements()) }))
+    node.on('read', () => ({ type: 'read_ok', elements: filterRead([...getElements(), ...addedAgain]) }))
     let sentSize = 0
     node.every(100, () => {
       if (gossip === 'after updates' && sentSize === added.size + removed.size) return

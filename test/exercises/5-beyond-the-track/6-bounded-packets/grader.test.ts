@@ -1,4 +1,5 @@
 import { assert, expect, it } from 'vitest'
+import { converges } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/checks.ts'
 import { findOversizedMessage } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/explain.ts'
 import grader from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/grader.ts'
 import {
@@ -7,10 +8,12 @@ import {
 } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/model.ts'
 import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { planRuns } from '../../../../lib/rules/grader/planned-runs.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/5-beyond-the-track/6-bounded-packets/solution.ts'
 import { setUpMutants } from '../../../support/mutants.ts'
+import { rewriteReplies } from '../../../support/rewrite-replies.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 
@@ -35,6 +38,21 @@ it.each(bugs)('a program that %s fails %s', async (_, id, scenario, file, from, 
     findings.filter(({ finding }) => finding.kind === 'fails'),
   )
   expect(failed.map(({ check }) => check.id)).toContain(id)
+})
+
+it('blames a reply with the wrong ts, and not the replicas that go by the stored one', () => {
+  const write = (node: string, value: number) => ({
+    at: 100,
+    client: `c${value}`,
+    node,
+    body: { type: 'write', key: 'x', value },
+  })
+  const plan = createPlaygroundPlan(grader, { nodes: 2, seed: 1 })
+  const run = runPlan(
+    rewriteReplies(solution, 'write', (reply) => ({ ...reply, ts: Number(Number(reply.ts).toFixed(3)) })),
+    { ...plan, operations: [write('n1', 1), write('n1', 2), write('n2', 3)], until: 31_000 },
+  )
+  expect(applyRule(converges, run)).toMatchObject({ reason: 'misreported-timestamp' })
 })
 
 it("doesn't count a slow repair as idle traffic", async () => {
