@@ -44,10 +44,13 @@ export function runGo(
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
     describeSilence: () => (machine.isAwaitingInput ? '' : ". It isn't reading stdin"),
   })
+  // The offset makes an RNG that is seeded from the clock depend on the run's seed.
+  const clock = createNanosecondClock(processInfo.pid, Date.now, 1000 * Math.floor(Math.random() * 500))
+  // Each reading advances a clock, and nodes log every message. In a burst, our reads would add whole milliseconds.
+  const clockOfReads = createNanosecondClock(processInfo.pid, Date.now)
   machine.start({
     ...processInfo,
-    // The offset makes an RNG that is seeded from the clock depend on the run's seed.
-    readClock: createNanosecondClock(processInfo.pid, Date.now, 1000 * Math.floor(Math.random() * 500)),
+    readClock: () => (isReading ? clockOfReads() : clock()),
     onWrite(fd, bytes) {
       if (fd === 1) {
         const output = concatBytes(undecoded, bytes)

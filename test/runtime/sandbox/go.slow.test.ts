@@ -67,6 +67,9 @@ func main() {
 			known = append(known, m.Body["message"])
 			reply(map[string]any{"type": "broadcast_ok"})
 		case "read":
+			for i := 0; i < 100; i++ {
+				time.Now()
+			}
 			reply(map[string]any{"type": "read_ok", "messages": known})
 		case "sleep":
 			go func() {
@@ -142,6 +145,13 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     expect(new Set(replies.map(({ pid }) => pid)).size).toBe(2)
     expect(new Set(replies.flatMap(({ nanos }) => nanos)).size).toBe(6)
     expect(JSON.stringify(trace.plan)).not.toContain('MODE')
+  })
+
+  it("doesn't gain time from reading its clock during our reads", async () => {
+    const burst = Array.from({ length: 50 }, (_, index) => request(20, 'n1', 'process', `c${index + 1}`))
+    const { operations } = indexTrace(await run(...burst))
+    const nanos = operations.flatMap(({ reply }) => reply?.body.nanos ?? []).at(-1) as string
+    expect(Number(BigInt(nanos) / 1_000_000n)).toBe(Date.UTC(2026, 0, 1) + 20)
   })
 
   it('continues in a live run while a goroutine sleeps', async () => {

@@ -99,12 +99,7 @@ export function* readsMatchStore(run: Run) {
     } else if (update)
       yield failRequest(read, {
         reason: 'timestamp-changed',
-        message:
-          `${node} returned ${formatKeyValue(update)} with ts ${ts}. ` +
-          // We saw the ts in the reply to a write, which may not be the one that its node stored.
-          (update.isMerge
-            ? `The entry must keep its original ts, ${update.entry.ts}, on every node.`
-            : `The reply to that write had ts ${update.entry.ts}, and the two must match.`),
+        message: `${node} returned ${formatKeyValue(update)} with ts ${ts}. ${describeOriginalTs(update, arrival.id)}`,
         // An entry ID only identifies events for an observed key.
         value: getStoreHistory(run).observedKeys.includes(update.key) ? update.entryId : undefined,
         key: update.key,
@@ -128,6 +123,14 @@ export function* readsMatchStore(run: Run) {
       steps: [describeUpdate(stored)],
     })
   }
+}
+
+function describeOriginalTs({ entry, isMerge, received }: Update, readId: number): string {
+  if (received.id > readId) return 'No client had written that value yet.'
+  // We saw the ts in the reply to a write, which may not be the one that its node stored.
+  return isMerge
+    ? `The entry must keep its original ts, ${entry.ts}, on every node.`
+    : `The reply to that write had ts ${entry.ts}, and the two must match.`
 }
 
 type Mismatch = Pick<Violation, 'reason' | 'message' | 'expected' | 'actual'> | undefined

@@ -135,7 +135,7 @@ function findLastExchange(run: Run, gap: Gap, requests: SentMessage[]): Exchange
 }
 
 /**
- * The last exchange before the lacking node's request changed, if it then stayed the same. A request such as a cursor says what the
+ * The last answered exchange before the lacking node's request changed, if it then stayed the same. A request such as a cursor says what the
  * node has, and once it has moved past a value, correct code wouldn't send that value either.
  */
 function findBeforeCursorMoved(gap: Gap, exchanges: Exchange[]): Exchange | undefined {
@@ -144,7 +144,8 @@ function findBeforeCursorMoved(gap: Gap, exchanges: Exchange[]): Exchange | unde
   const series = exchanges.filter(([{ event }]) => event.body.type === last[0].event.body.type)
   const contents = series.map(([{ event }]) => getContentKey(event.body))
   const index = contents.findLastIndex((content) => content !== contents.at(-1))
-  return index < series.length - minRounds ? series[index] : undefined
+  const [, answer] = series[index] ?? []
+  return answer && hasPayload(answer) && index < series.length - minRounds ? series[index] : undefined
 }
 
 const offersValue = ({ from, value }: Gap, { event }: SentMessage) =>
