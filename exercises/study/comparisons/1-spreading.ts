@@ -124,7 +124,7 @@ const comparison: Comparison = {
       name: 'partition',
       title: `The network is partitioned in half for ${partitionSeconds} s, and both sides accept writes.`,
       explanation:
-        'After the heal, only gossip gets the missed values to the other side. ' +
+        'The flood and the tree never resend a value, so only the other two repair the gaps after the heal. ' +
         'The hybrid gossips at a tenth of the rate, so it takes longer.',
       plan: (seed) =>
         buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),

@@ -92,9 +92,10 @@ const comparison: Comparison = {
         'After the last value, each node restarts in turn with empty state. ' +
         "A restarted node's own first round comes a full interval later.",
       explanation:
-        'With pull, a restarted node waits for its own first round, and with push, ' +
+        'With pull, our restarted node waits for its own first round, and with push, ' +
         'it waits until a peer picks it. ' +
-        'Push-pull takes whichever comes first.',
+        'Push-pull takes whichever comes first. ' +
+        'A node that pulled at startup would beat all three, and push has no such option.',
       plan(seed) {
         const victims = toShuffled(createRng(seed, 'crash'), nodes)
         const faults = victims.map((node, index) => {

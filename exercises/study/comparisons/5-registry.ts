@@ -16,7 +16,8 @@ const everyMs = 103
 const lastWriteAt = 50 + (valueCount - 1) * everyMs
 const lingerMs = 2000
 const repairMs = 3000
-const partition = { from: 1000, to: 3000 }
+/** Heals well after the last write, so that the time to converge is that of the backlog. */
+const partition = { from: 1000, to: 4000 }
 
 const plan = definePlans({ ...periodicDefaults, nodes, latency: { kind: 'constant', ms: 10 }, lingerMs })
 
@@ -83,7 +84,8 @@ const comparison: Comparison = {
       explanation:
         'Neither design can get a value across the partition, ' +
         'so their medians mostly measure the wait for the heal. ' +
-        'After it, the registry again needs only two syncs.',
+        'After it, gossip is faster, because each side has already shared its values. ' +
+        'With the registry, the side without n1 has shared nothing.',
       plan: (seed) =>
         buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),
       metrics: [metrics.lostValues, metrics.medianLatency, metrics.convergenceTime],

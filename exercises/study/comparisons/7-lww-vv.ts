@@ -54,7 +54,7 @@ const comparison: Comparison = {
   question:
     'What happens to concurrent writes to one key? ' +
     `Each client reads a shopping cart, adds an item and writes it back, ${writes} times in two seconds. ` +
-    `The ${replicas} replicas gossip continuously, with no partitions or message loss.`,
+    `The ${replicas} replicas gossip every 200 ms, with no partitions or message loss.`,
   contenders: [
     {
       name: 'last writer wins',
@@ -87,7 +87,7 @@ const comparison: Comparison = {
         clients: 8,
         skewMs: 0,
       },
-      'With more clients, more writes overlap. ' +
+      'A replica stays stale until the next round of gossip, so with more clients, more writes build on an old cart. ' +
         'Messages grow mostly with the carts. Both modes of our program send vectors.',
     ),
     createTrial(
