@@ -140,10 +140,12 @@ export const step = {
     return restateMessage(event, `${event.src} sent ${payload} to ${event.dest}.${outcome}`, value)
   },
 
-  /** A message's first delivery. Falls back to `sent` if it never arrived, or came too late. A long message is quoted around `focus`. */
+  /** A message's first delivery. Falls back to `sent` if it never arrived. A long message is quoted around `focus`. */
   received(message: SentMessage, value?: Value, focus?: ExcerptFocus): Step {
     const [delivery] = message.deliveries
-    if (delivery === undefined || isLateReply(message)) return step.sent(message, value)
+    if (delivery === undefined) return step.sent(message, value)
+    // The program didn't receive it, so it has the words of a drop.
+    if (isLateReply(message)) return restateMessage(delivery, step.sent(message, value).text, value)
     const { body } = message.event
     const payload = value === undefined ? formatBody(body, focus) : formatValue(value)
     // An arrow's label wouldn't show the part that `focus` brought into the quote.

@@ -114,6 +114,20 @@ it.each([
   expect(opensOnNode).toBe('n2')
 })
 
+it('opens on a push whose late acks keep the next value in the queue', async () => {
+  const operations = [broadcast(100, 'n1', 2222), broadcast(300, 'n1', 1111)]
+  const { dropped, accused, opensOnNode } = await explain('1.5-acks-after-the-timeout', {
+    ...value,
+    scenario: 'one-way',
+    operations,
+  })
+  expect({ dropped, accused, opensOnNode }).toEqual({
+    dropped: ['push_ok n2>n1'],
+    accused: [],
+    opensOnNode: 'n1',
+  })
+})
+
 it.each([
   ['4.2-shared-cursor', removal],
   ['5.3-pull-tags', removal],

@@ -139,6 +139,7 @@ function describeDrop(
   if (nodes.length > maxSmallTableNodes)
     return `${group.length} ${failure === 'discarded' || failure === 'timed-out' ? 'discarded' : 'lost'}`
   if (failure === 'discarded') return `${to} discards ${listValues(values)} from ${from}`
+  if (failure === 'timed-out') return `${from}'s reply reaches ${to} after its timeout`
   if (failure !== 'lost') return `${from}'s message to ${to}${failures[failure]}`
   if (group.length === 1) return `${from}'s message to ${to} is lost`
   return `${from}'s messages to ${listNodes(group.map((drop) => drop.to))} are lost`

@@ -13,15 +13,19 @@ const minLateReplies = 2
  */
 export function explainLateReplies(run: Run, gap: Gap): Step[] | undefined {
   const { from, to, since, value, deadline: until = gap.until } = gap
-  const replies = [...run.messages({ from: to, to: from }), ...run.messages({ from, to })].filter(
-    (message) => hasPayload(message) && message.deliveries.some(({ at }) => at <= until),
-  )
+  // A late ack can keep a sender from moving on to the value, but it doesn't explain a copy that was ignored.
+  const hasNoCopy =
+    value !== undefined && !run.messages({ from, to, carrying: value, until }).some(hasArrived)
+  const replies = [
+    ...run.messages({ from: to, to: from }).filter((message) => hasNoCopy || hasPayload(message)),
+    ...run.messages({ from, to }).filter(hasPayload),
+  ].filter(({ deliveries }) => deliveries.some(({ at }) => at <= until))
   const allLate = replies.filter(isLateReply)
-  const late = allLate.filter(({ event }) => isAfter(event, since))
+  const recent = allLate.filter(({ event }) => isAfter(event, since))
   const reply =
-    late.findLast(
+    recent.findLast(
       ({ event }) => value !== undefined && event.src === from && containsValue(event.body, value),
-    ) ?? late.at(-1)
+    ) ?? recent.at(-1)
   if (reply === undefined || allLate.length < minLateReplies) return undefined
   const { src, dest, body, id } = reply.event
   const wasInTime = replies
@@ -31,6 +35,9 @@ export function explainLateReplies(run: Run, gap: Gap): Step[] | undefined {
     .messages({ from: dest, to: src })
     .findLast(({ event }) => event.id < id && event.body.msg_id === body.in_reply_to)
   if (wasInTime || request === undefined) return undefined
-  const text = `${dest}'s ${formatValue(request.event.body.type)} had timed out, so its program never saw this reply.`
-  return [step.cause(step.sent(request)), step.decisive(step.event(reply.event, text, value))]
+  const text =
+    `${src}'s ${formatValue(body.type)} arrived after ${dest}'s ${formatValue(request.event.body.type)} had timed out, ` +
+    'so the program never saw it.'
+  const late = { ...step.received(reply), text, value, restatesMessage: undefined }
+  return [step.cause(step.sent(request)), step.decisive(late)]
 }

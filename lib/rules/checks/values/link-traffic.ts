@@ -3,7 +3,7 @@ import { formatTime } from '../../../common/format.ts'
 import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
 import { type EventOf, isDiscard, type TraceEvent } from '../../../simulator/trace/event.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
-import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { isLateReply, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { findPayloadValues } from '../values-in-message.ts'
 
@@ -154,7 +154,7 @@ export function findSilence(
     const initiated = run.forwards({ from: src, to: dest, until })
     const last = initiated.at(-1)
     if (last === undefined || last.drops[0]?.reason === 'unhandled') return undefined
-    if (isLost(last) || isLost(last.reply)) return last
+    if (isLost(last) || (last.reply && isLost(last.reply) && !isLateReply(last.reply))) return last
     const rounds = initiated.filter((message) => run.triggerOf(message).kind === 'timer').length
     return rounds >= minRounds && !isAfter(last.event, since) ? last : undefined
   }
