@@ -84,7 +84,7 @@ const comparison: Comparison = {
       explanation:
         'Neither design can get a value across the partition, ' +
         'so their medians mostly measure the wait for the heal. ' +
-        'After it, gossip is faster, because each side has already shared its values. ' +
+        'After it, gossip is a little faster, because each side has already shared its values. ' +
         'With the registry, the side without n1 has shared nothing.',
       plan: (seed) =>
         buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),

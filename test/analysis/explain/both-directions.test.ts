@@ -123,7 +123,7 @@ it('opens on a push whose late acks keep the next value in the queue', async () 
   })
   expect({ dropped, accused, opensOnNode }).toEqual({
     dropped: ['push_ok n2>n1'],
-    accused: [],
+    accused: ['n1'],
     opensOnNode: 'n1',
   })
 })

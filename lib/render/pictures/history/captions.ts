@@ -122,7 +122,7 @@ const failures = {
   lost: ': lost',
   'too-large': ': too large',
   discarded: ': discarded',
-  'timed-out': ': after the timeout',
+  'timed-out': ': arrives too late',
   'no-such-node': ': no such node',
 }
 

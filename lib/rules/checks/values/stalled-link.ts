@@ -61,11 +61,14 @@ type LinkHistory = Attempts & {
  * shows the link's later traffic, and what that lacked. It quotes the program's messages, and doesn't guess what they mean.
  */
 export function explainStalledLink(run: Run, link: StalledLink): Step[] {
-  const lateReplies = explainLateReplies(run, link)
-  if (lateReplies) return lateReplies
-
   const attempts = findAttempts(run, link)
   const { copies, transmission, lost } = attempts
+  const lateReplies = explainLateReplies(run, link)
+  if (lateReplies) {
+    if (transmission || link.isEncoded) return lateReplies
+    return [step.missing(link.since.at, describeUnsent(run, link, attempts), toSubject(link)), ...lateReplies]
+  }
+
   const steps = lost.map((message) => step.sent(message))
 
   const outcome = transmission && describeOutcome(run, link, transmission)
