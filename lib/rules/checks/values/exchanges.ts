@@ -135,8 +135,8 @@ function findLastExchange(run: Run, gap: Gap, requests: SentMessage[]): Exchange
 }
 
 /**
- * The last answered exchange before the lacking node's request changed, if it then stayed the same. A request such as a cursor says what the
- * node has, and once it has moved past a value, correct code wouldn't send that value either.
+ * The last answered exchange before the lacking node's request changed, if it then stayed the same. A cursor says
+ * what the node has. Once it has moved past a value, correct code wouldn't send that value either.
  */
 function findBeforeCursorMoved(gap: Gap, exchanges: Exchange[]): Exchange | undefined {
   const last = exchanges.at(-1)
