@@ -165,7 +165,7 @@ describe('workbench compare', () => {
       ['forwarding', 'fault-free', 'bytesPerValue', ['once to 2', 'once to 5', 'forever']],
       ['registry', 'fault-free', 'medianMs', ['registry', 'gossip']],
       ['registry', 'crash', 'valuesLost', ['gossip', 'registry']],
-      ['registry', 'partition', 'equalAgainMs', ['registry', 'gossip']],
+      ['registry', 'partition', 'equalAgainMs', ['gossip', 'registry']],
       ['crdt-sets', 'sequential', 'bytesPerMessage', ['2P-Set', 'OR-set', 'LWW-set']],
       ['seats', 'fault-free', 'meanWaitMs', ['G-Counter', 'escrow', 'majority']],
     ])('in %s, %s, %s rises through %j', (comparison, trial, id, names) => {

@@ -4,9 +4,8 @@ import type { JudgedReplay } from '../../playground/challenges/judge.ts'
 import { listActions } from '../../playground/play/actions.ts'
 import { isFailedOutcome, type PlanOutcome } from '../../playground/play/replay-plan.ts'
 import { Run } from '../../rules/checks/run.ts'
-import { harnessClientId } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { indexTrace, listDocumentedRequests } from '../../simulator/trace/trace-index.ts'
 import { describeAction, nameFault } from '../format/actions.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import {
@@ -140,12 +139,9 @@ function describeOutcome(outcome: PlanOutcome): string {
 }
 
 function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
-  const rejected = indexTrace(trace)
-    // A poll that isn't in the contract needs no handler.
-    .operations.filter(
-      ({ client, request }) => client !== harnessClientId || request.type in trace.plan.contract,
-    )
-    .filter(({ reply }) => reply?.body.type === 'error')
+  const rejected = listDocumentedRequests(indexTrace(trace), trace.plan).filter(
+    ({ reply }) => reply?.body.type === 'error',
+  )
   const text = rejected[0]?.reply?.body.text
   if (rejected.length === 0) return []
   const example = typeof text === 'string' ? ` The first error was: ${sanitize(text)}` : ''

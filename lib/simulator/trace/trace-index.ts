@@ -1,4 +1,4 @@
-import { type Body, isClient, isHeader, type Json, type Value } from '../protocol/message.ts'
+import { type Body, harnessClientId, isClient, isHeader, type Json, type Value } from '../protocol/message.ts'
 import type { EventOf, TraceEvent } from './event.ts'
 import { createTraceReader, type TraceFold } from './incremental.ts'
 import { readPayload } from './lazy-body.ts'
@@ -173,6 +173,11 @@ function indexClientReply(event: EventOf<'deliver'>, index: TraceIndex, pending:
   // Accept only the first reply from the target node, and only before the timeout.
   if (operation === undefined || operation.node !== event.src || operation.reply !== undefined) return
   if (operation.timedOutAt === undefined) operation.reply = { at: event.at, body }
+}
+
+/** Leaves out a poll that isn't in the contract, such as 3.2's `check_acks`, because it needs no handler. */
+export function listDocumentedRequests({ operations }: TraceIndex, { contract }: Plan): Operation[] {
+  return operations.filter(({ client, request }) => client !== harnessClientId || request.type in contract)
 }
 
 /** Whether the client received the request's `_ok` reply before it timed out. */

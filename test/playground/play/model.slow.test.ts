@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { listActions } from '../../../lib/playground/play/actions.ts'
 import { advanceWithTraffic, listRequests, sendRequest } from '../../../lib/playground/play/requests.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../../../lib/playground/play/setup.ts'
+import { createLiveViewer } from '../../../lib/render/viewer/live-viewer.ts'
 import type { Run } from '../../../lib/rules/checks/run.ts'
 import { buildSeededPlan } from '../../../lib/rules/grader/planned-runs.ts'
 import { getActiveFaults } from '../../../lib/rules/scenarios/active-faults.ts'
@@ -14,6 +15,8 @@ import {
 import { branchFromTrace, listInFlight } from '../../../lib/rules/scenarios/messages.ts'
 import { type Body, isClient } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { renderSelectedNode } from '../../../lib/tui/kit/panes/node-details.ts'
+import { plainStyle } from '../../render/style.ts'
 import { broadcast, createPlan, eventsOfKind } from '../../support/run.ts'
 import { getTask, tasks } from './tasks.ts'
 
@@ -37,8 +40,10 @@ const everyFault: LiveAction[] = [
 ]
 
 function getReplies(run: Run): Body[] {
+  // A program needs no handler for 3.2's `check_acks`.
+  const optional = run.requests('check_acks').map(({ sent }) => sent.reply?.event)
   return eventsOfKind(run, 'send')
-    .filter(({ dest }) => isClient(dest))
+    .filter((event) => isClient(event.dest) && !optional.includes(event))
     .map(({ body }) => body)
 }
 
@@ -70,9 +75,8 @@ describe.each(tasks)('task $number', ({ number, grader, runSolution }) => {
     const run = await runSolution(advancePlan(plan, 1000))
     expectHealthy(run, [])
     const answered = run.index.operations.filter(({ reply }) => reply !== undefined)
-    expect(new Set(answered.map(({ request }) => request.type))).toEqual(
-      new Set(Object.keys(grader.contract)),
-    )
+    const types = answered.map(({ request }) => request.type).filter((type) => type !== 'check_acks')
+    expect(new Set(types)).toEqual(new Set(Object.keys(grader.contract)))
   })
 
   it('serves steady traffic through every kind of fault', async () => {
@@ -240,4 +244,13 @@ describe('a branch of a graded run', () => {
       clockOffsets: { n1: 0, n2: 15 },
     })
   })
+})
+
+it("doesn't show 3.2's check_acks as a node's last request", async () => {
+  const { grader, runSolution } = getTask('3.2')
+  const run = await runSolution(advancePlan(createPlaygroundPlan(grader, { seed: 1 }), 2000))
+  expect(run.requests().at(-1)?.request.type).toBe('check_acks')
+  const details = renderSelectedNode(createLiveViewer(run.trace, 2000), plainStyle(200)).join()
+  expect(details).toContain('tree_info')
+  expect(details).not.toContain('check_acks')
 })

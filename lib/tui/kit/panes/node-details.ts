@@ -20,7 +20,7 @@ import { padEnd, pluralize, sanitize, wrapIndented } from '../../../render/forma
 import { listLogs } from '../../../render/viewer/logs.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
-import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { listDocumentedRequests } from '../../../simulator/trace/trace-index.ts'
 
 /** What a node has at time `at`, how that differs from the expected state, and its latest log line. */
 export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions): string[] {
@@ -62,7 +62,7 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
         : joinTruncated(held, ({ item, replica }) => describeReplica(item, replica, node, at)) || 'no values',
     ],
     ['behind', joinTruncated(behind, ({ item, replica }) => describeLag(item, replica))],
-    ...(selected ? [] : describeLastRequest(network.index.operations, node, at)),
+    ...(selected ? [] : describeLastRequest(network, node, at)),
     ['logs', formatLastLog(network, node, at)],
   ]
   return [
@@ -106,8 +106,8 @@ function formatRoute(
 }
 
 /** The node's latest client request and its reply, as [label, text] pairs. */
-function describeLastRequest(operations: Operation[], node: string, at: number): [string, string][] {
-  const last = operations.findLast(
+function describeLastRequest({ index, trace }: NetworkView, node: string, at: number): [string, string][] {
+  const last = listDocumentedRequests(index, trace.plan).findLast(
     (operation) => operation.node === node && (operation.sent.deliveries[0]?.at ?? at + 1) <= at,
   )
   if (last === undefined) return []
