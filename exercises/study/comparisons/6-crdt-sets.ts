@@ -112,7 +112,7 @@ const comparison: Comparison = {
       program: `${taskDir}/references/or-set.ts`,
       description: 'a remove cancels only the adds that its replica has observed',
       chooseWhen: 'an add must survive a concurrent remove, as in a shopping cart',
-      price: 'its state grows with every add, even of the same element',
+      price: 'ours grows with every add, even of the same element, but one with a version vector does not',
     },
   ],
   trials: [

@@ -8,7 +8,7 @@ import { type JudgedReplay, judgeChallenge } from '../../playground/challenges/j
 import { getChallengeProgram } from '../../playground/challenges/prepare.ts'
 import { addRecovery, findChallengeOfPlan } from '../../playground/challenges/rules.ts'
 import { readPlanFile } from '../../playground/play/plan-file.ts'
-import { replayPlan } from '../../playground/play/replay-plan.ts'
+import { replayAndConfirm, replayPlan } from '../../playground/play/replay-plan.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { addReplicaModel } from '../../rules/grader/replica-rules.ts'
 import type { Invocation } from '../options/definition.ts'
@@ -37,7 +37,9 @@ export async function resolvePlanFile({
     file,
     async rerun() {
       const sandbox = openSandbox(context)
-      const result = await replayPlan(
+      // A challenge is judged on the run that its player saw.
+      const replay = challenge ? replayPlan : replayAndConfirm
+      const result = await replay(
         sandbox,
         { task, grader, file },
         addReplicaModel(challenge ? addRecovery(challenge, plan) : plan, grader),

@@ -1,3 +1,6 @@
+import { evaluateRun, hasFailed } from '../evaluate/evaluate.ts'
+import { restrictGraderToPlan } from '../evaluate/fairness.ts'
+import { canReadMore, confirmWithMoreReads } from '../evaluate/skipped-reads.ts'
 import { addExplanation } from './add-explanation.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import { findEarlierFailure } from './earliest-violation.ts'
@@ -36,11 +39,28 @@ export async function reportJudgment(
   return addExplanation(job, buildGradeResult(job, judgment))
 }
 
-/** Shrinking can uncover an earlier violation, which then leads the report, and is shrunk in turn. */
+/** Keeps the original run if the shrunk one fails only because a read was skipped, as `replay` would pass that one. */
 export async function shrinkJudgment(
   job: GradingJob,
   judged: Judgment,
   singleRun?: SingleRun,
+): Promise<Judgment> {
+  const shrunk = await shrinkToEarliestFailure(job, judged, singleRun)
+  const run = shrunk.failure?.failingRun.run
+  if (job.bundled.kind !== 'built' || !run?.plan.shrunkFrom || !canReadMore(run)) return shrunk
+  const grader = await restrictGraderToPlan(job, run.plan)
+  const subject = { ...job, grader, program: job.bundled.bundle }
+  const evaluation = evaluateRun(grader, run)
+  // A run that was shrunk for a star has no failure to confirm.
+  if (!hasFailed(evaluation)) return shrunk
+  return hasFailed(await confirmWithMoreReads(subject, evaluation)) ? shrunk : judged
+}
+
+/** Shrinking can uncover an earlier violation, which then leads the report, and is shrunk in turn. */
+async function shrinkToEarliestFailure(
+  job: GradingJob,
+  judged: Judgment,
+  singleRun: SingleRun | undefined,
 ): Promise<Judgment> {
   const shrunk = await shrinkCounterexample(job, judged)
   const earlier = await findEarlierFailure(job, shrunk, singleRun)

@@ -85,17 +85,18 @@ export function findBrokenRule(grader: Grader, challenge: Challenge, plan: Plan)
     challenge.requests.some((request) => isDeepStrictEqual({ ...body, ...request }, body))
   if (plan.operations.some(({ isSetup, body, copies }) => !isSetup && (copies || !isOffered(body))))
     return { kind: 'forbidden-request' }
-  const describeCluster = ({ faults: _faults, until: _until, operations, ...cluster }: Plan) => ({
+  const describeCluster = ({ faults: _faults, until: _until, operations, polls = [], ...cluster }: Plan) => ({
     ...cluster,
-    // An attack on 3.2 from 3.2.1 or earlier has no `check_acks`.
-    polls: listDocumentedPolls(cluster),
+    polls,
     setup: operations.filter(({ isSetup }) => isSetup),
   })
-  const isSameCluster = isDeepStrictEqual(
-    // An attack from 2.3.0 or earlier has no epoch.
-    describeCluster(shortenTimestamps(plan)),
-    describeCluster(createChallengePlan(grader, challenge)),
-  )
+  // An attack from 2.3.0 or earlier has no epoch.
+  const actual = describeCluster(shortenTimestamps(plan))
+  const expected = describeCluster(createChallengePlan(grader, challenge))
+  const isSameCluster =
+    isDeepStrictEqual(actual, expected) ||
+    // An attack on 3.2 from 3.2.1 or earlier has no `check_acks`.
+    isDeepStrictEqual(actual, { ...expected, polls: listDocumentedPolls(expected) })
   return isSameCluster ? undefined : { kind: 'changed-cluster' }
 }
 

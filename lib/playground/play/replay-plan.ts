@@ -3,6 +3,7 @@ import { type Agreement, getAgreement } from '../../analysis/replicas/agreement.
 import { compareReplicas } from '../../analysis/replicas/compare.ts'
 import { areEqual } from '../../analysis/replicas/model.ts'
 import type { Task } from '../../course/track/task.ts'
+import { canReadMore, changesStateInTimer } from '../../grading/evaluate/skipped-reads.ts'
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { selectExecution } from '../../rules/grader/execution.ts'
@@ -42,6 +43,18 @@ export async function replayPlan(
   const [trace] = (await runBundle(sandbox, bundle, [observeWrittenKeys(plan)])) as [Trace]
   const error = await explainExit(new Run(trace), bundle, { ...program, execution: selectExecution(bundled) })
   return { outcome: error ? { kind: 'error', error } : getOutcome(trace, grader), featuredRun: trace, bundle }
+}
+
+/** Like `replayPlan`, but repeats a failure with more reads if one was skipped, as grading does. */
+export async function replayAndConfirm(
+  ...[sandbox, program, plan]: Parameters<typeof replayPlan>
+): Promise<PlanReplay> {
+  const first = await replayPlan(sandbox, program, plan)
+  if (!isFailedOutcome(first.outcome) || !first.featuredRun || !canReadMore(new Run(first.featuredRun)))
+    return first
+  const repeated = await replayPlan(sandbox, program, { ...plan, readsMore: true })
+  if (isFailedOutcome(repeated.outcome) || !repeated.featuredRun) return first
+  return changesStateInTimer(new Run(repeated.featuredRun)) ? repeated : first
 }
 
 export function isFailedOutcome({ kind }: PlanOutcome): boolean {

@@ -73,10 +73,12 @@ function listRepeats(run: Run, drops: EventOf<'drop'>[], { ids, messages, until 
     const message = run.messageOf(repeat)
     const isDuplicate = duplicates.includes(repeat)
     const [first = repeat] = isDuplicate ? message.deliveries : (findCopies(run, message)?.arrivals ?? [])
-    const adjective = isDuplicate ? 'duplicated' : 'repeated'
-    const text =
-      `${repeat.dest} received a ${adjective} "${message.event.body.type}", ` +
-      `which first arrived at ${formatExactTime(first.at)}.`
+    const { type } = message.event.body
+    const firstAt = formatExactTime(first.at)
+    // A trace can't tell a retry from a new message with the same content.
+    const text = isDuplicate
+      ? `${repeat.dest} received a duplicated "${type}", which first arrived at ${firstAt}.`
+      : `${repeat.dest} received another "${type}", with the same content as at ${firstAt}.`
     return toFault(step.event(repeat, text))
   })
   const folded = repeats.filter((repeat) => !listed.includes(repeat) && duplicates.includes(repeat))

@@ -91,9 +91,9 @@ export class Simulation implements SimContext {
     const { until } = this.#scheduler
     while (this.#end === undefined) {
       const due = this.#queue.nextDueAt
-      if (due === undefined) return this.#finish({ kind: 'finished', at: Math.max(0, this.#nowMs) })
+      if (due === undefined) return this.#finishNormally(Math.max(0, this.#nowMs))
       if (due >= until && !this.isAwaitingReplies())
-        return this.#finish({ kind: 'finished', at: toMs(Math.max(until, this.#queue.now)) })
+        return this.#finishNormally(toMs(Math.max(until, this.#queue.now)))
       if (this.#recorder.shouldStop?.()) return this.#finish(createCutoffEnd('work', 0, this.#nowMs))
       this.#execute(this.#queue.next() as SimAction)
     }
@@ -281,6 +281,11 @@ export class Simulation implements SimContext {
     if (caps !== undefined && this.#budget.raise(caps, exceeded)) return
     this.#finish({ ...end, stack: node?.captureStack() ?? '' })
     if (node !== undefined) throw new RunAborted()
+  }
+
+  #finishNormally(at: number): RunEnd {
+    const hasSkippedRead = [...this.#nodes.values()].some((node) => node.hasSkippedRead)
+    return this.#finish({ kind: 'finished', at, ...(hasSkippedRead && { hasSkippedRead }) })
   }
 
   #finish(end: RunEnd): RunEnd {

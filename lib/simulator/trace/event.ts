@@ -91,8 +91,11 @@ export function isDiscard({ reason }: EventOf<'drop'>): boolean {
 export type PartitionLinks = { from: string[]; to: string[] }[]
 
 export type RunEnd =
-  /** The run reached its time limit or ran out of events. */
-  | { kind: 'finished'; at: number }
+  /**
+   * The run reached its time limit or ran out of events. With `hasSkippedRead`, the trace may lack a change of state,
+   * or have it late.
+   */
+  | { kind: 'finished'; at: number; hasSkippedRead?: true }
   /** The program exceeded a resource cap. */
   | ({ kind: 'capped'; cap: CapName; limit: number } & AbnormalExit)
   /** The file exports no function to run. */

@@ -76,7 +76,7 @@ it('shows the lost ack, and the second delivery that it caused', async () => {
       send(7000, 'n2', { type: 'bench_report' }),
     ],
   })
-  expect(draw(36)).toMatch(/delta_ok \(lost\).*410 ms.*first arrived at 210 ms/s)
+  expect(draw(36)).toMatch(/delta_ok \(lost\).*410 ms.*same content as at 210 ms/s)
   // The comparison is in a helper, behind the condition that let the duplicate through.
   expect(draw(Infinity)).toMatch(/─ n2 handles delta from n1 at 410 ms.*▌ const beats/s)
 })

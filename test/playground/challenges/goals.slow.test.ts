@@ -112,6 +112,13 @@ it('accepts an attack on 3.2 that was saved without check_acks', () => {
   expect(findBrokenRule(grader, challenge, { ...plan, polls: oldPolls })).toBeUndefined()
 })
 
+it.each(shippedChallenges)('rejects an attack on $name with a poll of its own', ({ grader, challenge }) => {
+  const plan = createChallengePlan(grader, challenge)
+  const extra = { from: 500, everyMs: 500, rounds: [[{ type: 'topology', topology: {} }, { type: 'x' }]] }
+  const polls = [...(plan.polls ?? []), extra]
+  expect(findBrokenRule(grader, challenge, { ...plan, polls })).toEqual({ kind: 'changed-cluster' })
+})
+
 describe('the first challenge', () => {
   const [first] = shippedChallenges
   assert(first)

@@ -13,13 +13,14 @@ export function queueSave(task: Task, store: AppStore): void {
   const isBrowsing = trackSlot.isOnTop(getState()) && track?.query === '' && !track.searching
   if (isBrowsing && track.saves.length === 0) dispatch(trackSlot.set({ selected: task.number }))
   dispatch(trackSlot.send({ kind: 'track-save-queued', task }))
-  announce(task, "It's queued for grading.", store)
+  announce(task, 'Queued for grading.', store)
 }
 
+/** Doesn't say that the learner saved the file, because Git or a moved workspace can also trigger the watcher. */
 function announce(task: Task, news: string, { getState, notify }: AppStore): void {
   const track = trackSlot.find(getState())
   const isPreviewed = track && trackSlot.isOnTop(getState()) && getSelectedEntry(track)?.task === task
-  notify(isPreviewed ? '' : `You saved ${task.number}. ${news}`)
+  notify(isPreviewed ? '' : `Task ${task.number}: ${news}`)
 }
 
 export function createQueueGrader(store: AppStore, grading: TuiGrading) {

@@ -1,0 +1,148 @@
+import { assert, describe, expect, it } from 'vitest'
+import { evaluateRun, hasFailed } from '../../../lib/grading/evaluate/evaluate.ts'
+import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
+import { grade } from '../../../lib/grading/grade/grade.ts'
+import { replay } from '../../../lib/grading/grade/replay.ts'
+import { replayAndConfirm, replayPlan } from '../../../lib/playground/play/replay-plan.ts'
+import { createPlaygroundPlan } from '../../../lib/playground/play/setup.ts'
+import { parseRunId } from '../../../lib/report/run-id.ts'
+import { Run } from '../../../lib/rules/checks/run.ts'
+import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+
+const harness = await setUpHarness()
+
+/**
+ * A node for 1.5. Values from peers wait for `apply`, and `onLine` runs after every message, including our reads.
+ * `via` looks like a value that no read has returned, so the observer can't reuse its last read.
+ */
+async function createNode(onLine: string, retry = 'setTimeout(() => push(peer, message), 500)') {
+  const source = `
+    let id, neighbors, lastId = 0
+    const values = new Set(), seen = new Set(), inbox = [], armed = new Set(), retries = new Map()
+    const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
+    const arm = (task, ms) => armed.has(task) || (armed.add(task), setTimeout(() => armed.delete(task) && task(), ms))
+    const log = () => console.error('busy')
+    const apply = () => inbox.splice(0).forEach((value) => values.add(value))
+    function push(peer, message) {
+      send(peer, { type: 'gossip', message, via: id, msg_id: ++lastId })
+      retries.set(lastId, ${retry})
+    }
+    require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { src, dest, body } = JSON.parse(line)
+      id = dest
+      if (body.type === 'topology') neighbors = body.topology[id]
+      if (body.type === 'broadcast') values.add(body.message)
+      if (body.type === 'gossip') inbox.push(body.message)
+      if (body.message !== undefined && !seen.has(body.message)) {
+        seen.add(body.message)
+        for (const peer of neighbors) if (peer !== src) push(peer, body.message)
+      }
+      if (body.type === 'gossip_ok') clearTimeout(retries.get(body.in_reply_to))
+      else send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, ...(body.type === 'read' && { messages: [...values] }) })
+      ${onLine}
+    })`
+  const options = await harness.createGradeOptions('1.5', source, 'node.cjs')
+  const traces: Trace[] = []
+  const sandbox: ProgramRunner = {
+    run(bundle, plans, onTrace, runOptions) {
+      const keepTrace = (trace: Trace, index: number) => {
+        traces.push(trace)
+        onTrace(trace, index)
+      }
+      return harness.sandbox.run(bundle, plans, keepTrace, runOptions)
+    },
+  }
+  const listRepeats = () => traces.filter(({ plan }) => plan.readsMore)
+  return { options: { ...options, sandbox }, traces, listRepeats }
+}
+
+const logAndBatch = 'arm(log, 10); arm(apply, 50)'
+const runId = { task: '1.5', scenario: 'partitioned-line', seed: 1001, shrunk: false }
+
+describe('a correct node whose input arms a timer that logs, and one that applies values', () => {
+  it.each([
+    ['10 ms and 50 ms', logAndBatch],
+    ['0 ms and 200 ms', 'arm(log, 0); arm(apply, 200)'],
+    ['a random time and 50 ms', 'arm(log, 5 * Math.random()); arm(apply, 50)'],
+  ])('passes a replay with delays of %s', async (_, onLine) => {
+    const { options, listRepeats } = await createNode(onLine)
+    expect((await replay(options, runId)).report.verdict).toBe('passed')
+    expect(listRepeats()).not.toEqual([])
+  })
+
+  it('passes a grading, and its debrief gets more reads too', async () => {
+    const { options, listRepeats } = await createNode(logAndBatch)
+    expect((await grade({ ...options, passed: new Map() })).report.verdict).toBe('passed')
+    expect(listRepeats().map(({ plan }) => plan.scenario)).toContain('debrief')
+  })
+
+  it('passes fuzzing', async () => {
+    const { options } = await createNode(logAndBatch)
+    expect((await fuzz(options, { runs: 8 })).failure).toBeUndefined()
+  })
+
+  it("passes a playground's plan", async () => {
+    const { options } = await createNode(logAndBatch)
+    const plan = createPlaygroundPlan(options.grader, { seed: 1 })
+    const writes = [2000, 2075].map((at) => ({
+      at,
+      client: 'c99',
+      node: 'n1',
+      body: { type: 'broadcast', message: at },
+    }))
+    const played = { ...plan, operations: [...plan.operations, ...writes], until: 12_000 }
+    expect((await replayPlan(options.sandbox, options, played)).outcome.kind).toBe('diverged')
+    expect((await replayAndConfirm(options.sandbox, options, played)).outcome.kind).toBe('agree')
+  })
+})
+
+it.each([
+  ['fails without a skipped read', 'apply()', 'undefined', 'violated', false],
+  ['passes with skipped reads', 'apply(); arm(log, 10)', undefined, 'passed', true],
+])("doesn't repeat a run that %s", async (_, onLine, retry, verdict, hasSkipped) => {
+  const { options, traces, listRepeats } = await createNode(onLine, retry)
+  expect((await replay(options, runId)).report.verdict).toBe(verdict)
+  expect(traces.some(({ end }) => 'hasSkippedRead' in end)).toBe(hasSkipped)
+  expect(listRepeats()).toEqual([])
+})
+
+describe('a buggy node', () => {
+  it('fails in its first run if the repeat fails too', async () => {
+    const { options, listRepeats } = await createNode('apply(); arm(log, 10)', 'undefined')
+    const { report, featuredRun } = await replay(options, runId)
+    expect(report.verdict).toBe('violated')
+    expect(listRepeats()).not.toEqual([])
+    expect(featuredRun?.plan).not.toHaveProperty('readsMore')
+  })
+
+  it('fails although the repeat passes, if no timer changes its values', async () => {
+    // As if by luck, it retries only after a longer chain of reads than the first run has.
+    const countReads = `apply()
+      log.reads = src === 'c0' ? log.reads + 1 : 0
+      if (log.reads > 4) log.isLucky = true
+      arm(log, 10)`
+    const retry = 'setTimeout(() => log.isLucky && push(peer, message), 500)'
+    const { options, listRepeats } = await createNode(countReads, retry)
+    const { report } = await replay(options, runId)
+    const [repeat] = listRepeats()
+    assert(repeat)
+    expect(hasFailed(evaluateRun(options.grader, new Run(repeat)))).toBe(false)
+    expect(report.checks.flatMap(({ reason }) => reason ?? [])).toEqual(['value-missing'])
+  })
+
+  it('fails fuzzing if only a read applies its values', async () => {
+    const { options } = await createNode("arm(log, 10); if (body.type === 'read') arm(apply, 50)")
+    const { failure } = await fuzz(options, { runs: 8 })
+    expect(failure?.report.checks.flatMap(({ reason }) => reason ?? [])).toEqual(['depends-on-reads'])
+  })
+
+  it('fails the replay that its report offers, although shrinking can leave only a skipped read', async () => {
+    const { options } = await createNode(logAndBatch, 'setTimeout(() => push(peer, message), 7000)')
+    const { featuredRun, report } = await grade(options)
+    const id = parseRunId(report.checks.find(({ replay }) => replay)?.replay ?? '')
+    assert(featuredRun && id)
+    expect((await replay(options, id, featuredRun.plan)).report.verdict).toBe('violated')
+  })
+})
