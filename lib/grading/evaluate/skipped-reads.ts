@@ -12,21 +12,21 @@ export function canReadMore({ trace: { plan, end } }: Run): boolean {
 }
 
 /**
- * Whether a timer changed a node's state. If none does, a skipped read hides nothing, and a repeat that passes was only
- * lucky: more reads can also change a program's random choices.
+ * Whether a timer that a read had set changed a node's state. If none does, a skipped read hides nothing, and a repeat that
+ * passes was only lucky: more reads can also change a program's random choices.
  */
-export function changesStateInTimer(run: Run): boolean {
-  return run.events('learn', 'forget', 'restamp').some((change) => run.triggerOf(change).kind === 'timer')
+export function hasChangeInTimerOfRead({ trace: { end } }: Run): boolean {
+  return end.kind === 'finished' && end.hasChangeInTimerOfRead === true
 }
 
-/** If a read was skipped in a failing run, repeats it with more reads. Unless that explains the failure, the first run stands. */
+/** If a read was skipped in a failing run, repeats it with more reads. Returns the run to judge the program on. */
 export async function confirmWithMoreReads(
   subject: ProgramUnderTest,
   evaluation: RunEvaluation,
 ): Promise<RunEvaluation> {
   if (!hasFailed(evaluation) || !canReadMore(evaluation.run)) return evaluation
   const repeated = await runAndCheck(subject, { ...evaluation.run.plan, readsMore: true })
-  if (hasFailed(repeated) || !changesStateInTimer(repeated.run)) return evaluation
+  if (hasFailed(repeated) || !hasChangeInTimerOfRead(repeated.run)) return evaluation
   // The extra reads may have made the nodes converge, instead of only seeing them do so.
   const unobserved = await runAndCheckAll(subject, planUnobservedRuns([repeated.run]))
   return unobserved.find(hasFailed) ?? repeated

@@ -3,7 +3,7 @@ import { type Agreement, getAgreement } from '../../analysis/replicas/agreement.
 import { compareReplicas } from '../../analysis/replicas/compare.ts'
 import { areEqual } from '../../analysis/replicas/model.ts'
 import type { Task } from '../../course/track/task.ts'
-import { canReadMore, changesStateInTimer } from '../../grading/evaluate/skipped-reads.ts'
+import { canReadMore, hasChangeInTimerOfRead } from '../../grading/evaluate/skipped-reads.ts'
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { selectExecution } from '../../rules/grader/execution.ts'
@@ -54,7 +54,7 @@ export async function replayAndConfirm(
     return first
   const repeated = await replayPlan(sandbox, program, { ...plan, readsMore: true })
   if (isFailedOutcome(repeated.outcome) || !repeated.featuredRun) return first
-  return changesStateInTimer(new Run(repeated.featuredRun)) ? repeated : first
+  return hasChangeInTimerOfRead(new Run(repeated.featuredRun)) ? repeated : first
 }
 
 export function isFailedOutcome({ kind }: PlanOutcome): boolean {

@@ -284,8 +284,13 @@ export class Simulation implements SimContext {
   }
 
   #finishNormally(at: number): RunEnd {
-    const hasSkippedRead = [...this.#nodes.values()].some((node) => node.hasSkippedRead)
-    return this.#finish({ kind: 'finished', at, ...(hasSkippedRead && { hasSkippedRead }) })
+    const nodes = [...this.#nodes.values()]
+    return this.#finish({
+      kind: 'finished',
+      at,
+      ...(nodes.some((node) => node.hasSkippedRead) && { hasSkippedRead: true }),
+      ...(nodes.some((node) => node.hasChangeInTimerOfRead) && { hasChangeInTimerOfRead: true }),
+    })
   }
 
   #finish(end: RunEnd): RunEnd {

@@ -93,9 +93,9 @@ export type PartitionLinks = { from: string[]; to: string[] }[]
 export type RunEnd =
   /**
    * The run reached its time limit or ran out of events. With `hasSkippedRead`, the trace may lack a change of state,
-   * or have it late.
+   * or have it late. `hasChangeInTimerOfRead` says that a timer which the observer's read had set changed a node's state.
    */
-  | { kind: 'finished'; at: number; hasSkippedRead?: true }
+  | { kind: 'finished'; at: number; hasSkippedRead?: true; hasChangeInTimerOfRead?: true }
   /** The program exceeded a resource cap. */
   | ({ kind: 'capped'; cap: CapName; limit: number } & AbnormalExit)
   /** The file exports no function to run. */

@@ -73,7 +73,8 @@ describe('a correct node whose input arms a timer that logs, and one that applie
   })
 
   it('passes a grading, and its debrief gets more reads too', async () => {
-    const { options, listRepeats } = await createNode(logAndBatch)
+    // Each line leaves its own timer, whose delay is close to the batch's.
+    const { options, listRepeats } = await createNode('setTimeout(log, 40); arm(apply, 50)')
     expect((await grade({ ...options, passed: new Map() })).report.verdict).toBe('passed')
     expect(listRepeats().map(({ plan }) => plan.scenario)).toContain('debrief')
   })
@@ -117,9 +118,9 @@ describe('a buggy node', () => {
     expect(featuredRun?.plan).not.toHaveProperty('readsMore')
   })
 
-  it('fails although the repeat passes, if no timer changes its values', async () => {
+  it('fails although the repeat passes, if only a ticker changes its values', async () => {
     // As if by luck, it retries only after a longer chain of reads than the first run has.
-    const countReads = `apply()
+    const countReads = `if (body.type === 'init') setInterval(() => ((log.reads = 0), apply()), 200)
       log.reads = src === 'c0' ? log.reads + 1 : 0
       if (log.reads > 4) log.isLucky = true
       arm(log, 10)`
