@@ -1,8 +1,11 @@
 // The observer skips the read after some timers that its own reads set, or the two would alternate forever. If such a timer
-// changes a stdin/stdout node's state, the trace misses that change, and a check may blame a correct node.
+// changes a stdin/stdout node's state, the trace misses that change, and a check may blame a correct node. So a failing run
+// is repeated with more reads. Those can also change a program's random choices, which must not give a real bug a second try.
 
 import type { Run } from '../../rules/checks/run.ts'
-import { hasFailed, type RunEvaluation } from './evaluate.ts'
+import { listReadRequests, type Plan } from '../../simulator/trace/plan.ts'
+import { hasFailed, isConvergenceRule, type RunEvaluation } from './evaluate.ts'
+import { checkFinalReads } from './final-reads.ts'
 import { type ProgramUnderTest, runAndCheck, runAndCheckAll } from './run-and-check.ts'
 import { planUnobservedRuns } from './unobserved-runs.ts'
 
@@ -11,20 +14,44 @@ export function canReadMore({ trace: { plan, end } }: Run): boolean {
   return end.kind === 'finished' && end.hasSkippedRead === true && !plan.readsMore
 }
 
-/**
- * Whether a timer that a read had set changed a node's state. If none does, a skipped read hides nothing, and a repeat that
- * passes was only lucky: more reads can also change a program's random choices.
- */
-export function hasChangeInTimerOfRead({ trace: { end } }: Run): boolean {
+/** Whether the run failed, and a skipped read could be why. It can't be, if clients saw the nodes miss their deadline. */
+export function mayHaveMissedChange(evaluation: RunEvaluation): boolean {
+  const { run } = evaluation
+  if (!hasFailed(evaluation) || !canReadMore(run)) return false
+  // After a crash, a task may allow the nodes to differ.
+  const mustAgree = run.plan.expects?.convergeWithinMs !== undefined && run.events('crash').length === 0
+  return !(mustAgree && checkFinalReads(run).kind === 'fails')
+}
+
+/** Whether a timer that a read had set changed a node's state. If none does, a skipped read hides nothing. */
+function hasChangeInTimerOfRead({ trace: { end } }: Run): boolean {
   return end.kind === 'finished' && end.hasChangeInTimerOfRead === true
 }
 
-/** If a read was skipped in a failing run, repeats it with more reads. Returns the run to judge the program on. */
+/** The same run up to the time `at`, except that every node is read just before then. */
+export function endWithRead(plan: Plan, at: number): Plan {
+  const reads = plan.observe ? listReadRequests(plan.observe).slice(0, 1) : []
+  const poll = { from: at - 0.01, everyMs: at, rounds: [reads] }
+  return { ...plan, polls: [...(plan.polls ?? []), poll], until: at, awaitsReplies: false }
+}
+
+/** Whether the nodes failed to converge, and reading them at that moment finds nothing that the trace had missed. */
+async function isReallyLate(subject: ProgramUnderTest, { run, findings }: RunEvaluation): Promise<boolean> {
+  const [late] = findings.flatMap(({ check, finding }) =>
+    isConvergenceRule(check) && finding.kind === 'fails' ? finding : [],
+  )
+  if (late === undefined) return false
+  const unchecked = { ...subject, grader: { ...subject.grader, checks: [] } }
+  const probe = await runAndCheck(unchecked, endWithRead(run.plan, late.at))
+  return !probe.run.events('learn', 'forget', 'restamp').some(({ at }) => at > late.at - 1)
+}
+
+/** If a skipped read could explain a failure, repeats the run with more reads. Returns the run to judge the program on. */
 export async function confirmWithMoreReads(
   subject: ProgramUnderTest,
   evaluation: RunEvaluation,
 ): Promise<RunEvaluation> {
-  if (!hasFailed(evaluation) || !canReadMore(evaluation.run)) return evaluation
+  if (!mayHaveMissedChange(evaluation) || (await isReallyLate(subject, evaluation))) return evaluation
   const repeated = await runAndCheck(subject, { ...evaluation.run.plan, readsMore: true })
   if (hasFailed(repeated) || !hasChangeInTimerOfRead(repeated.run)) return evaluation
   // The extra reads may have made the nodes converge, instead of only seeing them do so.

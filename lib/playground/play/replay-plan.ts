@@ -3,7 +3,7 @@ import { type Agreement, getAgreement } from '../../analysis/replicas/agreement.
 import { compareReplicas } from '../../analysis/replicas/compare.ts'
 import { areEqual } from '../../analysis/replicas/model.ts'
 import type { Task } from '../../course/track/task.ts'
-import { canReadMore, hasChangeInTimerOfRead } from '../../grading/evaluate/skipped-reads.ts'
+import { canReadMore, endWithRead } from '../../grading/evaluate/skipped-reads.ts'
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { selectExecution } from '../../rules/grader/execution.ts'
@@ -45,16 +45,17 @@ export async function replayPlan(
   return { outcome: error ? { kind: 'error', error } : getOutcome(trace, grader), featuredRun: trace, bundle }
 }
 
-/** Like `replayPlan`, but repeats a failure with more reads if one was skipped, as grading does. */
+/** Like `replayPlan`, but repeats a failure with more reads if only a skipped read explains it. */
 export async function replayAndConfirm(
   ...[sandbox, program, plan]: Parameters<typeof replayPlan>
 ): Promise<PlanReplay> {
   const first = await replayPlan(sandbox, program, plan)
   if (!isFailedOutcome(first.outcome) || !first.featuredRun || !canReadMore(new Run(first.featuredRun)))
     return first
+  const probe = await replayPlan(sandbox, program, endWithRead(plan, plan.until))
+  if (isFailedOutcome(probe.outcome)) return first
   const repeated = await replayPlan(sandbox, program, { ...plan, readsMore: true })
-  if (isFailedOutcome(repeated.outcome) || !repeated.featuredRun) return first
-  return hasChangeInTimerOfRead(new Run(repeated.featuredRun)) ? repeated : first
+  return isFailedOutcome(repeated.outcome) ? first : repeated
 }
 
 export function isFailedOutcome({ kind }: PlanOutcome): boolean {

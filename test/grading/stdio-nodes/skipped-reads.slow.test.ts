@@ -59,6 +59,7 @@ async function createNode(onLine: string, retry = 'setTimeout(() => push(peer, m
 }
 
 const logAndBatch = 'arm(log, 10); arm(apply, 50)'
+const retryTooFast = 'setTimeout(() => push(peer, message), 30)'
 const runId = { task: '1.5', scenario: 'partitioned-line', seed: 1001, shrunk: false }
 
 describe('a correct node whose input arms a timer that logs, and one that applies values', () => {
@@ -100,7 +101,7 @@ describe('a correct node whose input arms a timer that logs, and one that applie
 })
 
 it.each([
-  ['fails without a skipped read', 'apply()', 'undefined', 'violated', false],
+  ['fails without a skipped read', 'apply()', retryTooFast, 'violated', false],
   ['passes with skipped reads', 'apply(); arm(log, 10)', undefined, 'passed', true],
 ])("doesn't repeat a run that %s", async (_, onLine, retry, verdict, hasSkipped) => {
   const { options, traces, listRepeats } = await createNode(onLine, retry)
@@ -111,7 +112,7 @@ it.each([
 
 describe('a buggy node', () => {
   it('fails in its first run if the repeat fails too', async () => {
-    const { options, listRepeats } = await createNode('apply(); arm(log, 10)', 'undefined')
+    const { options, listRepeats } = await createNode('apply(); arm(log, 10)', retryTooFast)
     const { report, featuredRun } = await replay(options, runId)
     expect(report.verdict).toBe('violated')
     expect(listRepeats()).not.toEqual([])
@@ -119,18 +120,49 @@ describe('a buggy node', () => {
   })
 
   it('fails although the repeat passes, if only a ticker changes its values', async () => {
-    // As if by luck, it retries only after a longer chain of reads than the first run has.
+    // As if by luck, it retries slowly enough only after a longer chain of reads than the first run has.
     const countReads = `if (body.type === 'init') setInterval(() => ((log.reads = 0), apply()), 200)
-      log.reads = src === 'c0' ? log.reads + 1 : 0
-      if (log.reads > 4) log.isLucky = true
+      if (body.type === 'topology') send(id, { type: 'gossip_ok', via: id })
+      log.reads = body.type === 'read' && src === 'c0' ? log.reads + 1 : 0
+      if (log.reads > 7) log.isLucky = true
       arm(log, 10)`
-    const retry = 'setTimeout(() => log.isLucky && push(peer, message), 500)'
+    const retry = 'setTimeout(() => ((log.reads = 0), push(peer, message)), log.isLucky ? 500 : 30)'
     const { options, listRepeats } = await createNode(countReads, retry)
-    const { report } = await replay(options, runId)
+    expect((await replay(options, runId)).report.verdict).toBe('violated')
     const [repeat] = listRepeats()
     assert(repeat)
     expect(hasFailed(evaluateRun(options.grader, new Run(repeat)))).toBe(false)
-    expect(report.checks.flatMap(({ reason }) => reason ?? [])).toEqual(['value-missing'])
+  })
+
+  it('gets no second try at its random choices, if it really missed a deadline', async () => {
+    // One random peer each second is sometimes too slow for 5.5.
+    const source = `
+      let id, peers, batch
+      const counts = {}, inbox = []
+      const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
+      const gossip = () => peers.length > 0 && send(peers[Math.floor(Math.random() * peers.length)], { type: 'counts', counts })
+      function apply() {
+        batch = undefined
+        for (const [key, count] of inbox.splice(0).flatMap(Object.entries)) counts[key] = Math.max(counts[key] ?? 0, count)
+      }
+      require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+        const { src, dest, body } = JSON.parse(line)
+        batch ??= setTimeout(apply, 20 + 10 * Math.random())
+        if (body.type === 'counts') return inbox.push(body.counts)
+        if (body.type === 'init') (id = dest), (peers = body.node_ids.filter((peer) => peer !== id)), setInterval(gossip, 1000)
+        const key = (body.delta < 0 ? '-' : '+') + id
+        if (body.type === 'add') counts[key] = (counts[key] ?? 0) + Math.abs(body.delta)
+        const value = Object.entries(counts).reduce((sum, [key, count]) => sum + (key[0] === '-' ? -count : count), 0)
+        send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, ...(body.type === 'read' && { value }) })
+      })`
+    const options = await harness.createGradeOptions('5.5', source, 'node.cjs')
+    const { report } = await replay(options, {
+      task: '5.5',
+      scenario: 'generated',
+      seed: 1038,
+      shrunk: false,
+    })
+    expect(report.checks.flatMap(({ reason }) => reason ?? [])).toEqual(['wrong-total'])
   })
 
   it('fails fuzzing if only a read applies its values', async () => {
