@@ -28,22 +28,29 @@ function hasChangeInTimerOfRead({ trace: { end } }: Run): boolean {
   return end.kind === 'finished' && end.hasChangeInTimerOfRead === true
 }
 
-/** The same run up to the time `at`, except that every node is read just before then. */
+/**
+ * The same run up to the time `at`, in ms, except that a poll reaches every node just before then. One request is enough,
+ * because the observer reads all keys after it.
+ */
 export function endWithRead(plan: Plan, at: number): Plan {
   const reads = plan.observe ? listReadRequests(plan.observe).slice(0, 1) : []
-  const poll = { from: at - 0.01, everyMs: at, rounds: [reads] }
+  const poll = { from: at - 0.01, everyMs: 1, rounds: [reads] }
   return { ...plan, polls: [...(plan.polls ?? []), poll], until: at, awaitsReplies: false }
 }
 
 /** Whether the nodes failed to converge, and reading them at that moment finds nothing that the trace had missed. */
-async function isReallyLate(subject: ProgramUnderTest, { run, findings }: RunEvaluation): Promise<boolean> {
+async function confirmsLateness(
+  subject: ProgramUnderTest,
+  { run, findings }: RunEvaluation,
+): Promise<boolean> {
   const [late] = findings.flatMap(({ check, finding }) =>
     isConvergenceRule(check) && finding.kind === 'fails' ? finding : [],
   )
   if (late === undefined) return false
   const unchecked = { ...subject, grader: { ...subject.grader, checks: [] } }
   const probe = await runAndCheck(unchecked, endWithRead(run.plan, late.at))
-  return !probe.run.events('learn', 'forget', 'restamp').some(({ at }) => at > late.at - 1)
+  const isInLastMs = ({ at }: { at: number }) => at > late.at - 1
+  return !probe.run.events('learn', 'forget', 'restamp').some(isInLastMs)
 }
 
 /** If a skipped read could explain a failure, repeats the run with more reads. Returns the run to judge the program on. */
@@ -51,7 +58,7 @@ export async function confirmWithMoreReads(
   subject: ProgramUnderTest,
   evaluation: RunEvaluation,
 ): Promise<RunEvaluation> {
-  if (!mayHaveMissedChange(evaluation) || (await isReallyLate(subject, evaluation))) return evaluation
+  if (!mayHaveMissedChange(evaluation) || (await confirmsLateness(subject, evaluation))) return evaluation
   const repeated = await runAndCheck(subject, { ...evaluation.run.plan, readsMore: true })
   if (hasFailed(repeated) || !hasChangeInTimerOfRead(repeated.run)) return evaluation
   // The extra reads may have made the nodes converge, instead of only seeing them do so.

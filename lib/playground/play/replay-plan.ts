@@ -47,7 +47,9 @@ export async function replayPlan(
 
 /** Like `replayPlan`, but repeats a failure with more reads if only a skipped read explains it. */
 export async function replayAndConfirm(
-  ...[sandbox, program, plan]: Parameters<typeof replayPlan>
+  sandbox: ProgramRunner,
+  program: { task: Task; grader: Grader; file: string },
+  plan: Plan,
 ): Promise<PlanReplay> {
   const first = await replayPlan(sandbox, program, plan)
   if (!isFailedOutcome(first.outcome) || !first.featuredRun || !canReadMore(new Run(first.featuredRun)))
