@@ -1,9 +1,10 @@
 import { version } from '../../package.json'
+import { ignoreUserError } from '../common/user-error.ts'
 import { detectUpdate, requireCurrentBuild } from '../course/installation/build-guard.ts'
 import { setLauncher } from '../course/launcher.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
-import { tryUpgradeWorkspace } from '../course/workspace/upgrade.ts'
+import { trySetUpWorkspace } from '../course/workspace/set-up.ts'
 import { runCommandLine } from './command-line.ts'
 import { commands } from './commands.ts'
 import { findCommand } from './options/command-names.ts'
@@ -14,8 +15,8 @@ import { OutputStream } from './process/output.ts'
 
 // Keep static imports to a minimum: they add to the startup time of every command.
 
-/** These never upgrade the workspace: they diagnose it, grade someone else's, or are run by the shell. */
-const nonUpgradingCommands = ['doctor', 'class', 'autograde', 'complete', 'completion']
+/** These never set up the workspace: they diagnose it, grade someone else's, or are run by the shell. */
+const commandsWithoutSetUp = ['doctor', 'class', 'autograde', 'complete', 'completion']
 
 /** Runs the CLI. Resolves to the exit code after cleaning up and flushing the output. */
 export async function main(argv: string[], entry: string): Promise<number> {
@@ -32,9 +33,10 @@ export async function main(argv: string[], entry: string): Promise<number> {
     const command = findCommand(commands, word)?.name ?? word
     // The shell hides errors, and slightly old candidates are better than none.
     if (command !== 'complete') requireCurrentBuild(findPackageRoot())
-    const workspace = locateWorkspace(context.cwd)
-    if (workspace && !nonUpgradingCommands.includes(command ?? ''))
-      tryUpgradeWorkspace(workspace, findPackageRoot())
+    // A command that needs the workspace reports the error itself.
+    const workspace = ignoreUserError(() => locateWorkspace(context.cwd))
+    if (workspace && !commandsWithoutSetUp.includes(command ?? ''))
+      trySetUpWorkspace(workspace, findPackageRoot())
     setLauncher(detectLauncher(entry, context.cwd, context.env))
     const args = command !== undefined ? argv : [context.interactive ? 'start' : '--help']
     try {

@@ -19,7 +19,7 @@ async function createHistory(history: Activity[]) {
       const file = taskFilePath(workspace, requireTask(track, task, '.'))
       appendFileSync(file, '// Mine\n')
       utimesSync(file, date, date)
-    } else if (kind === 'hint') appendEntry(workspace, { kind, task, at, level: 1 })
+    } else if (kind === 'hint') appendEntry(workspace, { kind, task, at, level: 1, id: 'a' })
     else appendEntry(workspace, { kind: 'attempt', task, at, verdict: kind, stars: 0, seed: 1 })
   }
   return workspace

@@ -1,4 +1,4 @@
-// A workspace may be inside the installation, so never advise deleting or replacing that folder.
+// A workspace that `start` couldn't move may be inside the installation, so never advise deleting or replacing that folder.
 import { isClone } from './inspect-build.ts'
 
 /** `npm ci` alone isn't enough: with ignore-scripts=true, it doesn't build. */

@@ -5,12 +5,16 @@ import { fileURLToPath } from 'node:url'
 /** Searches upward for our package.json, because this code runs at different depths in `lib/` and `dist/`. */
 export function findPackageRoot(from: string = import.meta.url): string {
   for (let folder = dirname(fileURLToPath(from)); ; folder = dirname(folder)) {
-    if (readPackageName(join(folder, 'package.json')) === packageName) return folder
+    if (isPackageRoot(folder)) return folder
     if (folder === dirname(folder)) throw new Error(`No ${packageName} package.json found above ${from}.`)
   }
 }
 
 const packageName = 'gossip-workbench'
+
+export function isPackageRoot(folder: string): boolean {
+  return readPackageName(join(folder, 'package.json')) === packageName
+}
 
 function readPackageName(manifest: string): unknown {
   try {

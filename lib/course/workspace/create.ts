@@ -10,7 +10,7 @@ import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { mayBeTracked } from './git.ts'
 import { ensureFolder, findBrokenLink, isLink } from './paths.ts'
 import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
-import { markerPath, statePath, taskFilePath, type Workspace } from './workspace.ts'
+import { markerPath, statePath, taskFilePath, type Workspace, workspaceFormat } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
 /** `types` is the path of the learner API's .d.ts file, which is copied into the workspace. */
@@ -85,9 +85,9 @@ export function updateStubs(workspace: Workspace, track: Track): string[] {
   return updated
 }
 
-/** A workspace is also recognized by its type declarations, so an older, read-only one can do without the marker. */
+/** A workspace is also recognized by its type declarations, so a read-only one can do without the marker. */
 function markWorkspace(workspace: Workspace): void {
-  const text = 'This file marks the parent folder as a Gossip Workbench workspace.\n'
+  const text = `This file marks the parent folder as a Gossip Workbench workspace.\nformat: ${workspaceFormat}\n`
   try {
     writeFileSync(markerPath(workspace), text, { flag: 'wx' })
   } catch (error) {

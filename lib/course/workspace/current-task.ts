@@ -38,7 +38,7 @@ function findLastActiveTask(track: Track, workspace: Workspace): Task | undefine
   return activity.sort((a, b) => a.at - b.at).at(-1)?.task
 }
 
-/** A stub's failures don't count, because 2.0.0 recorded one for each stub that a formatter changed. */
+/** A task's failures don't count while its file is a stub, as it is after a reset. */
 function isWorkOn(task: Task, entry: JournalEntry, isStub: boolean): boolean {
   if (entry.kind === 'hint') return entry.task === task.number
   if (entry.kind !== 'attempt' || entry.task !== task.number) return false

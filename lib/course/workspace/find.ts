@@ -1,7 +1,20 @@
 import { isAbsolute, join, relative, resolve } from 'node:path'
-import { recognizeWorkspace } from './ownership.ts'
-import { listAncestors, resolveLinks } from './paths.ts'
-import { defaultWorkspaceName, type Workspace } from './workspace.ts'
+import {
+  findOrigin,
+  getDefaultPlace,
+  getLinkPath,
+  isOwnedByLearner,
+  type Origin,
+  readRecordedPlace,
+} from './clone.ts'
+import { isFolder, listAncestors, resolveLinks } from './paths.ts'
+import { upgradeWorkspace } from './upgrade.ts'
+import { defaultWorkspaceName, statePath, type Workspace } from './workspace.ts'
+
+/** Returns undefined unless `folder` itself is a workspace. Throws a UserError if its format is too new. */
+export function recognizeWorkspace(folder: string): Workspace | undefined {
+  return isFolder(statePath({ folder })) ? upgradeWorkspace(folder) : undefined
+}
 
 /**
  * Finds the nearest workspace at or above `from`. `from` may be a symbolic link into a
@@ -21,9 +34,21 @@ export function findWorkspace(from: string, shellFolder = process.env.PWD): Work
   return undefined
 }
 
-/** Finds the workspace that encloses `folder`, or the default workspace directly inside it. A shared one comes last. */
+/** Finds the workspace that encloses `folder`, or that `start` created from there. A shared one comes last. */
 export function locateWorkspace(folder: string): Workspace | undefined {
   const enclosing = findWorkspace(folder)
   if (enclosing && !enclosing.isShared) return enclosing
-  return findWorkspace(join(folder, defaultWorkspaceName)) ?? enclosing
+  const child = findWorkspace(join(folder, defaultWorkspaceName))
+  if (child && !child.isShared) return child
+  return findOwnWorkspace(findOrigin(folder)) ?? child ?? enclosing
+}
+
+/** Follows the origin's link. A clone's workspace is also found without one, as after `git clean`. */
+export function findOwnWorkspace(origin: Origin): Workspace | undefined {
+  const linked = recognizeWorkspace(getLinkPath(origin))
+  if (linked || origin.kind === 'folder') return linked
+  const recorded = readRecordedPlace(origin.folder)
+  if (recorded !== undefined) return recognizeWorkspace(recorded)
+  const place = getDefaultPlace(origin.folder)
+  return isOwnedByLearner(place, origin.folder) ? recognizeWorkspace(place) : undefined
 }

@@ -1,10 +1,21 @@
-import { closeSync, existsSync, fstatSync, fsyncSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  fsyncSync,
+  openSync,
+  readSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from 'node:fs'
 import { dirname } from 'node:path'
 import { detectEncoding } from '../../common/decode-text.ts'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import type { Rating } from '../study/practice-order.ts'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
+import { type JournalFields, upgradeJournalEntry } from './upgrade-journal.ts'
 import { assertWorkspaceExists, cachePath, statePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
@@ -19,8 +30,7 @@ export type JournalEntry = TaskEntry | ({ kind: 'rating'; at: string } & Rating)
 
 export type TaskEntry =
   | ({ kind: 'attempt' } & GradingAttempt)
-  /** Up to 2.0.0, an entry had no `id`. Its `level` now belongs to a different hint, so it marks none as seen. */
-  | { kind: 'hint'; task: string; at: string; level: number; id?: string | undefined }
+  | { kind: 'hint'; task: string; at: string; level: number; id: string }
   | { kind: 'solution'; task: string; at: string }
   | { kind: 'challenge'; task: string; at: string; slug: string }
 
@@ -42,8 +52,9 @@ export type GradingAttempt = {
  */
 export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
   const path = journalPath(workspace)
-  const local = readLocalPasses(workspace)
-  const missing = local.size === 0 ? [] : listMissingPasses(local, readLog(path))
+  // Reading rejects a newer format. A device would never end.
+  const journal: Log = existsSync(path) && statSync(path).isFile() ? readLog(path) : new Map()
+  const missing = listMissingPasses(readLocalPasses(workspace), journal)
   appendLines(workspace, path, [...new Set([...missing, JSON.stringify(entry)])])
 }
 
@@ -87,7 +98,7 @@ function assertRoomFor(workspace: Workspace, path: string, text: string): void {
 
 /**
  * Returns the journal's entries and the local passes, oldest first: a Git merge can reorder lines. Also copies the passes
- * that came from a clone, a pull or an earlier release, before Git can take them away.
+ * that came from a clone or a pull, before Git can take them away.
  */
 export function syncAndReadJournal(workspace: Workspace): readonly JournalEntry[] {
   const journal = readLog(journalPath(workspace))
@@ -111,7 +122,7 @@ type Log = ReadonlyMap<string, JournalEntry>
 /** The terminal UI asks for each task's progress in turn, so an unchanged file isn't parsed again. */
 const lastReads = new Map<string, { bytes: Buffer; log: Log }>()
 
-/** Skips torn and invalid lines. */
+/** Skips torn and invalid lines. Throws a UserError if a line's format is too new. */
 export function readLog(path: string): Log {
   const bytes = readIfExists(path) ?? Buffer.alloc(0)
   const lastRead = lastReads.get(path)
@@ -119,7 +130,7 @@ export function readLog(path: string): Log {
   const log = new Map<string, JournalEntry>()
   // A crash can leave a block of zeros in place of a line break, with an intact entry on either side.
   for (const record of decodeLines(bytes).flatMap((line) => line.split(/\0+/))) {
-    const entry = parseEntry(record)
+    const entry = parseEntry(parseFields(record, path))
     // Git may have added a carriage return.
     if (entry) log.set(record.trim(), entry)
   }
@@ -134,7 +145,12 @@ function listMissingPasses(source: Log, target: Log): string[] {
 
 /** The journal still works if the local passes don't. The next pass reports the problem, and so does `doctor`. */
 function readLocalPasses(workspace: Workspace): Log {
-  return ignoreUserError(() => readLog(localPassesPath(workspace))) ?? new Map()
+  try {
+    return readLog(localPassesPath(workspace))
+  } catch (error) {
+    if (error instanceof UserError && error.code !== 'newer-format') return new Map()
+    throw error
+  }
 }
 
 /** `lines` are line numbers, starting at 1. */
@@ -146,16 +162,15 @@ export function findJournalDamage(path: string): JournalDamage | undefined {
   if (bytes === undefined) return undefined
   // The first entry creates the file, so an empty file has lost something too.
   if (bytes.every((byte) => byte === 0)) return { kind: 'erased' }
-  const lines = decodeLines(bytes).flatMap((line, index) => (isDamaged(line) ? [index + 1] : []))
+  const lines = decodeLines(bytes).flatMap((line, index) => (isDamaged(line, path) ? [index + 1] : []))
   return lines.length === 0 ? undefined : { kind: 'invalid-lines', lines }
 }
 
-function isDamaged(line: string): boolean {
+function isDamaged(line: string, path: string): boolean {
   if (line.trim() === '') return false
-  const { kind } = parseFields(line)
-  // A newer release may add a kind, and releases up to 2.3.0 wrote `repair` entries.
-  const isFromOtherVersion = typeof kind === 'string' && !isKnownKind(kind)
-  return !isFromOtherVersion && parseEntry(line) === undefined
+  const fields = parseFields(line, path)
+  const isOtherKind = typeof fields.kind === 'string' && !isKnownKind(fields.kind)
+  return !isOtherKind && parseEntry(fields) === undefined
 }
 
 /**
@@ -172,7 +187,7 @@ export function journalPath(workspace: Workspace): string {
   return statePath(workspace, 'attempts.jsonl')
 }
 
-/** It's in `runs/` because Git already ignores that folder in older workspaces, and at their older commits. */
+/** It's in `runs/` because Git ignores that folder at every commit of a workspace. */
 export function localPassesPath(workspace: Workspace): string {
   return cachePath(workspace, 'runs', 'passes.jsonl')
 }
@@ -201,8 +216,7 @@ const isKnownKind = (kind: unknown): kind is JournalEntry['kind'] =>
 type WithEveryField<Entry> = Entry extends unknown ? Entry & Record<keyof Entry, unknown> : never
 
 /** Returns undefined for a malformed line or an unknown kind of entry. */
-function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
-  const fields = parseFields(line)
+function parseEntry(fields: JournalFields): WithEveryField<JournalEntry> | undefined {
   const { kind, task, at, verdict, stars, seed, level, slug, program, isPartial } = fields
   if (!isKnownKind(kind) || typeof at !== 'string') return undefined
   if (kind === 'rating') {
@@ -218,8 +232,8 @@ function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
         return { kind, task, at, verdict, stars, seed, program: undefined, isPartial: undefined }
       return { kind, task, at, verdict, stars, seed, program, isPartial: isPartial === true }
     case 'hint':
-      if (!isNonNegativeInteger(level)) return undefined
-      return { kind, task, at, level, id: typeof fields.id === 'string' ? fields.id : undefined }
+      if (!isNonNegativeInteger(level) || typeof fields.id !== 'string') return undefined
+      return { kind, task, at, level, id: fields.id }
     case 'challenge':
       return typeof slug === 'string' ? { kind, task, at, slug } : undefined
     case 'solution':
@@ -230,11 +244,12 @@ function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
 }
 
 /** Returns no fields if `text` isn't a JSON object. */
-function parseFields(text: string): { [field: string]: unknown } {
+function parseFields(text: string, path: string): JournalFields {
   try {
-    return { ...JSON.parse(text) }
-  } catch {
-    return {}
+    return upgradeJournalEntry({ ...JSON.parse(text) }, path)
+  } catch (error) {
+    if (error instanceof SyntaxError) return {}
+    throw error
   }
 }
 

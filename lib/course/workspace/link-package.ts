@@ -1,9 +1,9 @@
 // A workspace depends on a small package of its own, `.workbench/link`, which forwards to an installation. npm would
 // prune an undeclared symlink, a declared path would put this machine in the lockfile, and `zip -r` would follow either
 // one into our solutions. Only the package's `local/` folder names the installation, and Git ignores it.
-import { join, relative, sep } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { listAncestors } from './paths.ts'
+import { isInside } from './paths.ts'
 
 export const linkName = 'gossip-workbench'
 export const linkFolder = '.workbench/link'
@@ -53,12 +53,12 @@ export function renderLinkPackage(workspaceFolder: string, installation: string)
   }
 }
 
-/** If one project holds both folders, the command still runs after that project moves, and then repairs the other paths. */
+/** If the workspace is in or beside the project, the command still runs after both move, and then repairs the other paths. */
 function renderEntry(workspaceFolder: string, installation: string): string {
   const [project = installation] = installation.split(`${sep}node_modules${sep}`)
   const entry = join(installation, 'dist', 'workbench.js')
   const urls = [pathToFileURL(entry).href]
-  if (listAncestors(workspaceFolder).includes(project)) {
+  if (isInside(workspaceFolder, project) || dirname(workspaceFolder) === dirname(project)) {
     const path = relative(join(workspaceFolder, linkFolder, 'local'), entry)
     urls.unshift(path.split(sep).map(encodeURIComponent).join('/'))
   }

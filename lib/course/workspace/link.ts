@@ -30,7 +30,7 @@ export function inspectLink(workspace: Workspace, installation: string): 'linked
 export function linkWorkspace(workspace: Workspace, installation: string): void {
   if (hasOwnCopy(workspace)) return
   try {
-    const repairs = planRepairs(workspace, installation)
+    const repairs = [...planRepairs(workspace, installation), ...planVitest(workspace, installation)]
     if (repairs.length > 0) rejectSharedFolders(workspace)
     for (const repair of repairs) repair()
   } catch (error) {
@@ -103,6 +103,13 @@ function planRepairs(workspace: Workspace, installation: string): LinkRepair[] {
     ...planSymlink(installedPath({ folder }), dirname(script)),
     ...commands.flatMap(planCommand),
   ]
+}
+
+/** Lets `npx vitest` run the installation's copy, if it has one, until the learner installs their own. */
+function planVitest({ folder }: Workspace, installation: string): LinkRepair[] {
+  const path = join(resolveLinks(folder), 'node_modules', '.bin', 'vitest')
+  const target = join(installation, 'node_modules', '.bin', 'vitest')
+  return isWindows || existsSync(path) || !existsSync(target) ? [] : planSymlink(path, target)
 }
 
 /** pnpm installs a copy of the package, with shell scripts as its commands. We replace them only if they're outdated. */

@@ -7,6 +7,11 @@ export function listAncestors(path: string): string[] {
   return dirname(path) === path ? [path] : [path, ...listAncestors(dirname(path))]
 }
 
+/** Whether `path` is `folder`, or is below it. */
+export function isInside(path: string, folder: string): boolean {
+  return listAncestors(path).includes(folder)
+}
+
 /** Follows symbolic links. A missing or inaccessible path is returned unchanged. */
 export function resolveLinks(path: string): string {
   try {

@@ -18,14 +18,15 @@ function listDependencies(file: string): string[] {
     if (file.endsWith('.go')) return listGoDependencies(file)
     if (!/\.[cm]?[jt]sx?$/i.test(file)) return []
     const folder = getImportBase(file)
-    return listImportPaths(readFileSync(file, 'utf8')).flatMap((name) => listCandidates(name, folder))
+    return listImportPaths(readFileSync(file, 'utf8')).flatMap((name) => listImportCandidates(name, folder))
   } catch {
     // The build reports an unreadable file.
     return []
   }
 }
 
-function listCandidates(specifier: string, folder: string): string[] {
+/** The paths that an import in `folder` can resolve to, best first. A package is represented by its manifest. */
+export function listImportCandidates(specifier: string, folder: string): string[] {
   if (!isRelativeImport(specifier) && !isAbsolute(specifier)) {
     // A package can have thousands of files, so only notice when it's installed or updated.
     const [name = ''] = /^(@[^/]+\/)?[^/]+/.exec(specifier) ?? []

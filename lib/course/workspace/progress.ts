@@ -87,7 +87,6 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
       }
     }
     case 'hint':
-      if (entry.id === undefined) return before
       return { ...before, hintsSeen: [...new Set([...before.hintsSeen, entry.id])] }
     case 'challenge':
       return {

@@ -39,7 +39,7 @@ so it fails until you solve that task. Run it from this folder:
 
     npx vitest run
 
-That works as is inside a clone of the workbench. Elsewhere, first install vitest:
+That works as is if you run the workbench from a clone. Otherwise, first install vitest:
 
     npm install --save-dev vitest@4
 `

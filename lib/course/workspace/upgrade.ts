@@ -1,31 +1,48 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { linkWorkspace } from './link.ts'
-import { isLink } from './paths.ts'
-import { statePath, type Workspace } from './workspace.ts'
-import { writeFileAtomic } from './write-file-atomic.ts'
+import { readIfExists } from './disk-error.ts'
+import { journalPath, readLog } from './journal.ts'
+import { hasOtherOwner, hasOurTsconfig, tryCheck, typesFile } from './ownership.ts'
+import { createNewerFormatError } from './upgrade-journal.ts'
+import { defaultWorkspaceName, markerPath, type Workspace, workspaceFormat } from './workspace.ts'
 
-/** These go in `.workbench/`, where they override the learner's own rules without changing those files. */
-const gitRules = {
-  '.gitattributes': `# A merge keeps the lines of both branches. The workbench sorts the journal, and rewrites the types.
-/attempts.jsonl merge=union
-/types/* merge=union
-/link/* text eol=lf
-`,
-  '.gitignore': '/runs/\n/tmp/\n/attacks/local/\n/link/local/\n',
-}
-
-/** Sets up a new, older, cloned or moved workspace for Git and npm. Throws a UserError on failure. */
-export function upgradeWorkspace(workspace: Workspace, installation: string): void {
-  for (const [name, text] of Object.entries(gitRules)) {
-    const path = statePath(workspace, name)
-    if (!existsSync(path) && !isLink(path)) writeFileAtomic(workspace, path, text, { durable: false })
+/**
+ * Reads a folder that has a `.workbench/` as today's format. Returns undefined if it's another tool's, and throws a
+ * UserError if it's from a newer release.
+ */
+export function upgradeWorkspace(folder: string): Workspace | undefined {
+  const workspace = { folder }
+  const marker = markerPath(workspace)
+  if (existsSync(marker)) {
+    // Up to 3.2.3, the marker named no format.
+    const [, format = 1] = /^format: (\d+)/m.exec(`${ignoreUserError(() => readIfExists(marker))}`) ?? []
+    if (Number(format) > workspaceFormat) throw createNewerFormatError(`The workspace ${folder}`)
+    return workspace
   }
-  linkWorkspace(workspace, installation)
+
+  // 1.0.0 and 1.1.0 wrote no marker, and a learner's Git rules may have left out some of their other files.
+  const hasOurState = existsSync(join(folder, typesFile)) || hasAttempts(workspace)
+  if (!hasOtherOwner(folder)) return hasOurState || hasOurTsconfig(folder) ? workspace : undefined
+  if (!hasOurState) return undefined
+  // They also took over any folder that had a `.workbench/`, even the home folder.
+  return basename(folder) === defaultWorkspaceName ? workspace : { folder, isShared: true }
 }
 
-/** For commands that also work in a read-only workspace. `doctor` reports a link that stays broken. */
-export function tryUpgradeWorkspace(workspace: Workspace, installation: string): void {
-  if (workspace.isShared) return
-  ignoreUserError(() => upgradeWorkspace(workspace, installation))
+function hasAttempts(workspace: Workspace): boolean {
+  return tryCheck(
+    () =>
+      statSync(journalPath(workspace)).isFile() &&
+      [...readLog(journalPath(workspace)).values()].some(({ kind }) => kind === 'attempt'),
+  )
+}
+
+export function describeSharedWorkspace({ folder }: Workspace): string {
+  const destination = join(folder, defaultWorkspaceName)
+  return [
+    `An earlier version made ${folder} a workspace, but other tools seem to use that folder too.`,
+    'Your programs and progress there still count.',
+    `To give them their own folder, create the empty file ${markerPath({ folder: destination })}.`,
+    `Then move the numbered task folders, .workbench/attempts.jsonl and any .workbench/attacks to the same paths in ${destination}.`,
+  ].join(' ')
 }

@@ -6,12 +6,12 @@ import type { Task } from '../track/task.ts'
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */
 export type Workspace = {
   folder: string
-  /**
-   * 1.0.0 and 1.1.0 took over any folder that had a `.workbench/`, even the home folder. The learner's work there still
-   * counts, but we don't set that folder up as a project.
-   */
+  /** Other tools use the folder too. The learner's work there counts, but we don't set the folder up as a project. */
   isShared?: true
 }
+
+/** The version of a workspace's layout, which its marker names. */
+export const workspaceFormat = 1
 
 export const defaultWorkspaceName = 'gossip-workspace'
 

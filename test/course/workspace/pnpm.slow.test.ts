@@ -3,7 +3,7 @@ import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { inspectLink } from '../../../lib/course/workspace/link.ts'
-import { upgradeWorkspace } from '../../../lib/course/workspace/upgrade.ts'
+import { setUpWorkspace } from '../../../lib/course/workspace/set-up.ts'
 import { createCleanEnv, npm } from '../../package/npm.ts'
 import { addFiles, createTempFolder } from '../track/exercises.ts'
 import { it } from './fixture.ts'
@@ -19,7 +19,7 @@ it('keeps the link through pnpm install, and through a move of the enclosing clo
   const importTesting = (cwd: string) => runNode(cwd, '-e', 'import("gossip-workbench/testing")')
 
   addFiles(root, { 'dist/workbench.js': 'console.log("cli")', 'dist/testing.js': 'console.log("testing")' })
-  upgradeWorkspace(workspace, root)
+  setUpWorkspace(workspace, root)
   runNode(workspace.folder, pnpm, 'install', '--offline', '--store-dir', join(tools, 'store'))
   expect(runNode(workspace.folder, pnpm, 'workbench')).toBe('cli\n')
   expect(importTesting(workspace.folder)).toBe('testing\n')
@@ -30,6 +30,6 @@ it('keeps the link through pnpm install, and through a move of the enclosing clo
   renameSync(root, moved)
   expect(runNode(folder, pnpm, 'workbench')).toBe('cli\n')
   expect(inspectLink({ folder }, moved)).toBe('broken')
-  upgradeWorkspace({ folder }, moved)
+  setUpWorkspace({ folder }, moved)
   expect(importTesting(folder)).toBe('testing\n')
 })

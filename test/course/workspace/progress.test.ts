@@ -77,10 +77,6 @@ describe('task progress', () => {
     expect(progressAfter(hint(2), hint(1), hint(2)).hintsSeen).toEqual(['hint 2', 'hint 1'])
   })
 
-  it('marks no hint as seen for an entry from 2.0.0, whose level may now belong to a spoiler', () => {
-    expect(progressAfter({ kind: 'hint', task: '1.1', at: '1', level: 4 }).hintsSeen).toEqual([])
-  })
-
   it('ignores entries for other tasks', () => {
     expect(progressAfter({ ...attempt('1', 'passed'), task: '1.2' } as JournalEntry).status).toBe('new')
   })

@@ -23,5 +23,5 @@ for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
     seed,
   })
   writeSync(1, `${seed}\n`)
-  appendEntry(workspace, { kind: 'hint', task: '1.1', at, level: 1 })
+  appendEntry(workspace, { kind: 'hint', task: '1.1', at, level: 1, id: 'a' })
 }

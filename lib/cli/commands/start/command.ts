@@ -12,10 +12,11 @@ export const startCommand = {
   },
   description:
     'Opens the current workspace in the interactive UI. ' +
-    'If there is no workspace, it creates ./gossip-workspace. ' +
+    'If there is no workspace, it creates ./gossip-workspace. In a clone of the workbench, that is a link to a folder beside the clone. ' +
     'When not run in a terminal, it prints the task list instead. ' +
     'If you use a screen reader, set INK_SCREEN_READER=true.',
   options: {
+    workspace: { flags: '--workspace <folder>', help: 'create or use the workspace in this folder' },
     inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
   },
 } as const satisfies CliCommand

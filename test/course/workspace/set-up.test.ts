@@ -6,7 +6,7 @@ import { appendEntry } from '../../../lib/course/workspace/journal.ts'
 import { inspectLink } from '../../../lib/course/workspace/link.ts'
 import { declareLink } from '../../../lib/course/workspace/npm-manifest.ts'
 import { readProgress } from '../../../lib/course/workspace/progress.ts'
-import { tryUpgradeWorkspace, upgradeWorkspace } from '../../../lib/course/workspace/upgrade.ts'
+import { setUpWorkspace, trySetUpWorkspace } from '../../../lib/course/workspace/set-up.ts'
 import { npm } from '../../package/npm.ts'
 import { addFiles, createTempFolder } from '../track/exercises.ts'
 import { it } from './fixture.ts'
@@ -19,7 +19,7 @@ const runLink = (cwd: string) => runNode(cwd, 'node_modules/gossip-workbench/wor
 describe('the link to the installation', () => {
   it('survives npm install, and works in a subfolder', async ({ workspace }) => {
     const installation = createTempFolder(dist)
-    upgradeWorkspace(workspace, installation)
+    setUpWorkspace(workspace, installation)
     await npm(workspace.folder, 'install', '--offline', '--no-audit')
     const cwd = join(workspace.folder, '1-rumors')
     expect((await npm(cwd, 'exec', '--offline', 'workbench')).stdout).toBe('cli\n')
@@ -29,10 +29,10 @@ describe('the link to the installation', () => {
 
   it('is broken after the installation moves, until the next upgrade', ({ workspace, root }) => {
     const [before, after] = [createTempFolder(dist), join(root, 'moved #1')]
-    upgradeWorkspace(workspace, before)
+    setUpWorkspace(workspace, before)
     renameSync(before, after)
     expect([runLink(workspace.folder).status, inspectLink(workspace, after)]).toEqual([3, 'broken'])
-    upgradeWorkspace(workspace, after)
+    setUpWorkspace(workspace, after)
     expect(runLink(workspace.folder).stdout).toBe('cli\n')
     rmSync(join(workspace.folder, 'node_modules/.bin'), { recursive: true })
     expect(inspectLink(workspace, after)).toBe('broken')
@@ -40,7 +40,7 @@ describe('the link to the installation', () => {
 
   it('moves with an enclosing clone', ({ workspace, root }) => {
     addFiles(root, dist)
-    upgradeWorkspace(workspace, root)
+    setUpWorkspace(workspace, root)
     const moved = join(createTempFolder({}), 'moved')
     renameSync(root, moved)
     expect(runLink(join(moved, 'learner')).stdout).toBe('cli\n')
@@ -63,14 +63,14 @@ describe('the link to the installation', () => {
     ['.workbench/.gitattributes', 'mine'],
   ] as const)('preserves %s with the text %s', ([file, text], { workspace, root }) => {
     addFiles(workspace.folder, { [file]: text })
-    tryUpgradeWorkspace(workspace, root)
+    trySetUpWorkspace(workspace, root)
     expect(readFileSync(join(workspace.folder, file), 'utf8')).toBe(text)
   })
 
   it("isn't written to another project's node_modules", ({ workspace, root }) => {
     const shared = createTempFolder({})
     symlinkSync(shared, join(workspace.folder, 'node_modules'), 'junction')
-    tryUpgradeWorkspace(workspace, root)
+    trySetUpWorkspace(workspace, root)
     expect(readdirSync(shared)).toEqual([])
     expect(existsSync(join(workspace.folder, 'package.json'))).toBe(false)
   })
@@ -94,14 +94,14 @@ it.for([
   commit()
   git('branch', 'late')
 
-  upgradeWorkspace(workspace, createTempFolder(dist))
+  setUpWorkspace(workspace, createTempFolder(dist))
   appendEntry(workspace, { kind: 'attempt', ...cherryPicked })
   appendEntry(workspace, { kind: 'attempt', ...onDay(2), verdict: 'violated', stars: 0, seed: 1 })
   appendEntry(workspace, { kind: 'challenge', ...onDay(3), slug: 'b' })
   commit()
 
   git('checkout', 'late')
-  upgradeWorkspace(workspace, createTempFolder(dist))
+  setUpWorkspace(workspace, createTempFolder(dist))
   appendEntry(workspace, { kind: 'attempt', ...onDay(4), verdict: 'passed', stars: 1, seed: 1 })
   appendEntry(workspace, { kind: 'challenge', ...onDay(5), slug: 'a' })
   appendEntry(workspace, { kind: 'attempt', ...cherryPicked })

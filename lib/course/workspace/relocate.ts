@@ -1,0 +1,49 @@
+// Which workspaces `start` moves out of a clone or `node_modules`, and where to.
+import { existsSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
+import { UserError } from '../../common/user-error.ts'
+import { isMountPoint } from './choose-folder.ts'
+import { findPackagesFolder, getLinkPath, listPlaces, type Origin } from './clone.ts'
+import { recordPlace } from './clone-link.ts'
+import { withDiskErrors } from './disk-error.ts'
+import { mayBeTracked } from './git.ts'
+import { isRealFolder, listWorkspacesIn, type MoveOutcome, moveWorkspace } from './move.ts'
+import { ensureFolder, isLink, resolveLinks } from './paths.ts'
+import type { Workspace } from './workspace.ts'
+
+/** The clone's own workspace goes first, so that it gets the default place, or the `chosen` one. */
+export function relocateWorkspaces(
+  origin: Origin,
+  current: Workspace | undefined,
+  chosen: string | undefined,
+): MoveOutcome[] {
+  const own = resolveLinks(getLinkPath(origin))
+  const found = new Set(origin.kind === 'clone' ? listWorkspacesIn(origin.folder) : [])
+  const currentFolder = current && resolveLinks(current.folder)
+  if (currentFolder && findPackagesFolder(currentFolder)) found.add(currentFolder)
+  // The learner chose this folder, now or earlier. Only a mounted clone may hold such a folder.
+  if (chosen !== undefined) found.delete(chosen)
+  else if (own !== getLinkPath(origin) && isMountPoint(origin.folder)) found.delete(own)
+  const outcomes = origin.kind === 'clone' && found.delete(own) ? [moveOwnWorkspace(own, origin, chosen)] : []
+  for (const folder of found) {
+    if (origin.kind === 'clone' && mayBeTracked(origin, folder)) continue
+    outcomes.push(moveWorkspace(folder, listPlaces(origin, basename(folder)), () => true))
+  }
+  return outcomes
+}
+
+function moveOwnWorkspace(from: string, clone: Origin, chosen: string | undefined): MoveOutcome {
+  // Git fails on a path below a link, so it may only have seen another `start` finish.
+  if (mayBeTracked(clone, from) && isRealFolder(from))
+    return { kind: 'blocked', from, obstacle: { kind: 'tracked' } }
+  if (chosen !== undefined) {
+    if ((existsSync(chosen) || isLink(chosen)) && isRealFolder(from))
+      throw new UserError(
+        'folder-in-use',
+        `Can't move ${from} to ${chosen}: that folder already exists. Choose a new folder, or run \`npx workbench start\` first.`,
+      )
+    withDiskErrors(chosen, () => ensureFolder(dirname(chosen)))
+  }
+  const places = chosen === undefined ? listPlaces(clone) : [chosen]
+  return moveWorkspace(from, places, (place) => recordPlace(clone.folder, place))
+}

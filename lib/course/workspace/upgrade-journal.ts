@@ -1,0 +1,25 @@
+import { UserError } from '../../common/user-error.ts'
+
+export type JournalFields = { [field: string]: unknown }
+
+/** Git merges the journals of several machines, so each line has its own `version`. A line without one has version 1. */
+const journalVersion = 1
+
+/**
+ * Converts the fields of one line to today's format. Throws a UserError if the line is from a newer release. The `repair`
+ * entries of releases up to 2.3.0 need no conversion: like any unknown kind, they stay in the file and are skipped.
+ */
+export function upgradeJournalEntry(fields: JournalFields, path: string): JournalFields {
+  if (typeof fields.version === 'number' && fields.version > journalVersion)
+    throw createNewerFormatError(path)
+  // Up to 2.0.0, a hint had only a level. Those hints were all rewritten, so each gets an ID that no hint has today.
+  if (fields.kind === 'hint' && fields.id === undefined) return { ...fields, id: `retired-${fields.level}` }
+  return fields
+}
+
+export function createNewerFormatError(subject: string): UserError {
+  return new UserError(
+    'newer-format',
+    `${subject} is from a newer release of the workbench, so it was left unchanged. Update the workbench to use it.`,
+  )
+}
