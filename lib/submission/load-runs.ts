@@ -1,14 +1,22 @@
 // Reads what saved-runs.ts writes, and treats an invalid file as missing. It's a separate module so that grading doesn't
 // wait for zod to load.
 
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
+import { relative, sep } from 'node:path'
 import type { z } from 'zod'
+import { ignoreUserError } from '../common/user-error.ts'
 import type { Task } from '../course/track/task.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { resolveLinks } from '../course/workspace/paths.ts'
-import { readRun } from '../course/workspace/runs.ts'
+import { listRunIds, readRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
-import { getResultKey, lastResultPath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import {
+  defaultWorkspaceName,
+  getResultKey,
+  lastResultPath,
+  taskFilePath,
+  type Workspace,
+} from '../course/workspace/workspace.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { runBundle } from '../rules/grader/run-plans.ts'
 import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
@@ -27,8 +35,10 @@ export function loadSavedRun(
   session: UserSession,
 ): SavedRun | undefined {
   const workspace = findWorkspaceForRuns(submission, session)
+  if (workspace === undefined) return undefined
   // A run that failed with the workspace file can also be replayed with another file, such as a fixed copy.
-  const run = workspace && (loadRun(workspace, getRunKey(id, submission)) ?? loadRun(workspace, id))
+  const run =
+    loadOwn(savedRunSchema, id, submission, workspace) ?? validate(savedRunSchema, readRun(workspace, id))
   return run && runIdForPlan(submission.task.number, run.plan) === id ? run : undefined
 }
 
@@ -42,8 +52,7 @@ export function loadLastResult(task: Task, workspace: Workspace): SavedResult | 
 
 /** The latest result of `other`, and then that of the workspace file, of which it may be a fixed copy. */
 function listLastResults(task: Task, workspace: Workspace, other: TaskSubmission | undefined): SavedResult[] {
-  const own =
-    other && validate(savedResultSchema, readRun(workspace, getRunKey(getResultKey(task.number), other)))
+  const own = other && loadOwn(savedResultSchema, getResultKey(task.number), other, workspace)
   return [own, loadLastResult(task, workspace)].filter((result) => result !== undefined)
 }
 
@@ -75,7 +84,7 @@ export async function findCurrentFailure(
   file: string,
   workspace: Workspace,
 ): Promise<SavedResult | undefined> {
-  const result = loadLastResult(task, workspace)
+  const result = ignoreUserError(() => loadLastResult(task, workspace))
   if (
     result?.run === undefined ||
     !hasFailed(result) ||
@@ -120,8 +129,37 @@ export function findLastGradedTask(tasks: Task[], workspace: Workspace): Task | 
   return graded.sort((a, b) => b.at - a.at)[0]?.task
 }
 
-function loadRun(workspace: Workspace, key: string): SavedRun | undefined {
-  return validate(savedRunSchema, readRun(workspace, key))
+/** Loads what was saved for this program, even if its path has changed since. */
+function loadOwn<Data>(
+  schema: z.ZodType<Data>,
+  id: string,
+  submission: TaskSubmission,
+  workspace: Workspace,
+): Data | undefined {
+  const load = (key: string) => validate(schema, readRun(workspace, key))
+  const current = load(getRunKey(id, submission))
+  if (current !== undefined || submission.workspace !== undefined) return current
+  return listPathSuffixes(submission, workspace)
+    .map((suffix) => load(id + suffix))
+    .find((data) => data !== undefined)
+}
+
+/**
+ * A run's key ends with a hash of the program's path, which changes if the workspace moves. The result that was saved
+ * with the run names that path, so this lists the hashes of the paths that meant this program.
+ */
+function listPathSuffixes({ task, file }: TaskSubmission, workspace: Workspace): string[] {
+  const real = resolveLinks(file)
+  const ending = ['', defaultWorkspaceName, relative(resolveLinks(workspace.folder), real)].join(sep)
+  const resultKey = getResultKey(task.number)
+  return listRunIds(workspace)
+    .filter((key) => key.startsWith(`${resultKey}.`))
+    .filter((key) => {
+      const path = ignoreUserError(() => validate(savedResultSchema, readRun(workspace, key)))?.report.file
+      // A move leaves a link behind, but `git clean` deletes it.
+      return path !== undefined && (existsSync(path) ? resolveLinks(path) === real : path.endsWith(ending))
+    })
+    .map((key) => key.slice(resultKey.length))
 }
 
 /** Returns the input, because zod's copy reorders keys and drops unknown ones. */

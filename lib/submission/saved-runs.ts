@@ -5,6 +5,7 @@ import type { z } from 'zod'
 import { UserError } from '../common/user-error.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
+import { resolveLinks } from '../course/workspace/paths.ts'
 import { saveRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import { getResultKey, type Workspace } from '../course/workspace/workspace.ts'
@@ -35,21 +36,21 @@ export function saveRuns(submission: TaskSubmission, result: GradeResult, sessio
   const { report, featuredRun, failures, bundle } = result
   const plans = new Map(failures.map(({ id, trace }) => [id, trace.plan]))
   if (featuredRun) plans.set(runIdForPlan(report.task, featuredRun.plan), featuredRun.plan)
-  try {
-    for (const [id, plan] of plans)
-      saveRun(workspace, getRunKey(id, submission), {
-        plan,
-        programHash: report.programHash,
-      } satisfies SavedRun)
-    const run = featuredRun && bundle && toSavedFeaturedRun(featuredRun, bundle)
-    saveRun(workspace, getRunKey(getResultKey(report.task), submission), { report, run } satisfies z.infer<
-      typeof savedResultSchema
-    >)
-  } catch (error) {
-    // A failed save doesn't invalidate the verdict.
-    if (!(error instanceof UserError)) throw error
-    session.notify(error.message)
+  const run = featuredRun && bundle && toSavedFeaturedRun(featuredRun, bundle)
+  const files = new Map<string, SavedRun | z.infer<typeof savedResultSchema>>()
+  for (const [id, plan] of plans) files.set(id, { plan, programHash: report.programHash })
+  files.set(getResultKey(report.task), { report, run })
+  // A failed save doesn't invalidate the verdict, or keep the other files from being saved.
+  const errors: UserError[] = []
+  for (const [id, data] of files) {
+    try {
+      saveRun(workspace, getRunKey(id, submission), data)
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+      errors.push(error)
+    }
   }
+  if (errors[0]) session.notify(errors[0].message)
 }
 
 function toSavedFeaturedRun(trace: Trace, { code, sourceMap }: Bundle): SavedFeaturedRun {
@@ -69,7 +70,7 @@ export function hashBuild({ code, sourceMap }: Build): string {
 }
 
 /**
- * The same plan and program can still give another run, after an upgrade or if memory runs out. Payloads are left out
+ * The same plan and program can still give another run, if the simulator changes or memory runs out. Payloads are left out
  * because hashing them would delay the verdict.
  */
 export function hashTrace({ events, end }: Trace): string {
@@ -82,5 +83,5 @@ const hash = (text: string) => createHash('sha256').update(text).digest('hex')
 
 /** Adds a hash of the path for non-workspace files, so that their runs don't overwrite the learner's. */
 export function getRunKey(id: string, { workspace, file }: TaskSubmission): string {
-  return workspace === undefined ? `${id}.${hash(file).slice(0, 8)}` : id
+  return workspace === undefined ? `${id}.${hash(resolveLinks(file)).slice(0, 8)}` : id
 }

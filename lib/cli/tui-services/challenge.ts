@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
+import { ignoreUserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { readAttempts } from '../../course/workspace/journal.ts'
@@ -55,7 +56,7 @@ function findPassedProgram(task: Task, workspace: Workspace): string | undefined
   const latest = readAttempts(workspace, task.number).findLast(({ program }) => program === undefined)
   const file = taskFilePath(workspace, task)
   // A save that fails isn't an attempt, but it does replace the saved result.
-  const verdict = loadLastResult(task, workspace)?.report.verdict
+  const verdict = ignoreUserError(() => loadLastResult(task, workspace))?.report.verdict
   if (verdict !== undefined && verdict !== 'passed') return undefined
   return latest?.verdict === 'passed' && existsSync(file) ? file : undefined
 }

@@ -33,6 +33,7 @@ import {
   findCurrentFailure,
   isCurrentResult,
   loadLastResult,
+  loadSavedRun,
   reproduceRun,
 } from '../../submission/load-runs.ts'
 import { recordGrading, tryToRecord } from '../../submission/record-grading.ts'
@@ -171,13 +172,16 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       (await import('../../submission/compiler/check-names.ts')).checkNames(program, signal),
     lastResult: ({ number }) => loadLastResult(requireTask(track, number, context.cwd), workspace),
     reproduceRun: async (result) => (await reproduceRun(getSandbox(), result))?.featuredRun,
-    async replayStar({ task: number, file }, { id: star, scenario = '', seed = 0 }) {
+    async replayStar({ task: number, file }, { id: star, scenario = '', seed = 0, replay: id = '' }) {
       const { replay } = await import('../../grading/grade/replay.ts')
       const { loadGrader } = await import('../../rules/grader/load-grader.ts')
       const task = requireTask(track, number, context.cwd)
       const grader = await loadGrader(findPackageRoot(), task)
       const options = { task, grader, file, seed, star, sandbox: getSandbox(), now: context.now }
-      return replay(options, { task: number, scenario, seed })
+      // The scenario may have changed since the result was saved. An example's runs aren't saved.
+      const isOwn = file === taskFilePath(workspace, task)
+      const saved = isOwn ? loadSavedRun({ task, file, workspace }, id, context) : undefined
+      return replay(options, { task: number, scenario, seed }, saved?.plan)
     },
     isCurrent: isCurrentResult,
     findCurrentFailure: (task, file) => findCurrentFailure(task, file, workspace),

@@ -1,45 +1,61 @@
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import manifest from '../../../package.json' with { type: 'json' }
-import { getErrorCode, withDiskErrors } from './disk-error.ts'
+import { ignoreUserError } from '../../common/user-error.ts'
+import { withDiskErrors } from './disk-error.ts'
+import { isFolder } from './paths.ts'
+import { upgradeRun } from './upgrade-run.ts'
+import { readVersionedFile } from './versioned-file.ts'
 import { cachePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/** Saves `data` to `.workbench/runs/<id>.json` and deletes the oldest runs beyond `maxRuns` or `maxBytes`. */
+/** Raise this when a saved run's fields change, and convert the previous format in `upgradeRun`. */
+const format = 1
+
+/**
+ * Saves `data` to `.workbench/runs/<id>.json` and deletes the oldest runs beyond `maxRuns` or `maxBytes`. Throws a
+ * UserError instead of replacing a file of a newer format.
+ */
 export function saveRun(workspace: Workspace, id: string, data: object): void {
   const path = getRunPath(workspace, id)
   if (path === undefined) throw new Error(`Invalid run ID "${id}". Use letters, digits, ".", "_" and "-".`)
+  readVersionedFile(path, format)
+  const fields = { format, ...data }
   // Skip fsync, because a lost run can be reproduced from its seed.
-  writeFileAtomic(workspace, path, withChecksum(JSON.stringify(data)), { durable: false })
+  writeFileAtomic(workspace, path, JSON.stringify({ checksum: computeChecksum(fields), ...fields }), {
+    durable: false,
+  })
   prune(cachePath(workspace, 'runs'), `${id}.json`)
 }
 
-/** Returns undefined if the run is missing, truncated, edited or from another release. `id` may be arbitrary user input. */
+/**
+ * Returns undefined if the run is missing, truncated or edited, and throws a UserError if its format is newer. `id` may
+ * be arbitrary user input.
+ */
 export function readRun(workspace: Workspace, id: string): unknown {
-  const file = getRunPath(workspace, id)
-  if (file === undefined) return undefined
-  return withDiskErrors(file, () => {
-    try {
-      const json = readFileSync(file, 'utf8')
-      return json === withChecksum(json) ? JSON.parse(json) : undefined
-    } catch (error) {
-      const code = getErrorCode(error)
-      if (error instanceof SyntaxError || code === 'ENOENT' || code === 'ENAMETOOLONG') return undefined
-      throw error
-    }
-  })
+  const path = getRunPath(workspace, id)
+  const saved = path === undefined ? undefined : readVersionedFile(path, format)
+  if (saved === undefined) return undefined
+  const { checksum, format: savedFormat, ...data } = saved
+  try {
+    if (savedFormat !== format) return upgradeRun(saved)
+    return checksum === computeChecksum({ format, ...data }) ? data : undefined
+  } catch (error) {
+    // An edited file can be nested too deeply to serialize.
+    if (error instanceof RangeError) return undefined
+    throw error
+  }
 }
 
-/**
- * Sets the first field of a JSON object to a hash of the others. A schema can't tell whether an edited plan is still one
- * that the task's checks can evaluate. The hash includes our version, because another release has other checks.
- */
-function withChecksum(json: string): string {
-  const fields = json.replace(/^\{("checksum":"\w*",)?/, '')
-  return `{"checksum":"${createHash('sha256')
-    .update(manifest.version + fields)
-    .digest('hex')}",${fields}`
+export function listRunIds(workspace: Workspace): string[] {
+  const folder = cachePath(workspace, 'runs')
+  const names = isFolder(folder) ? withDiskErrors(folder, () => readdirSync(folder)) : []
+  return names.flatMap((name) => /^(.+)\.json$/.exec(name)?.[1] ?? [])
+}
+
+/** Detects edits, because a schema can't tell whether an edited plan is still one that the task's checks can evaluate. */
+function computeChecksum(fields: object): string {
+  return createHash('sha256').update(JSON.stringify(fields)).digest('hex')
 }
 
 const maxRuns = 200
@@ -47,7 +63,7 @@ const maxBytes = 8_000_000
 
 /** Returns undefined if the ID could escape the folder or isn't a portable file name. */
 function getRunPath(workspace: Workspace, id: string): string | undefined {
-  return /^[\w-][\w.-]*$/.test(id) ? cachePath(workspace, 'runs', `${id}.json`) : undefined
+  return /^[\w-][\w.-]{0,200}$/.test(id) ? cachePath(workspace, 'runs', `${id}.json`) : undefined
 }
 
 function prune(folder: string, justSaved: string): void {
@@ -63,6 +79,11 @@ function prune(folder: string, justSaved: string): void {
     if (name === justSaved || (count < maxRuns && bytes + size <= maxBytes)) {
       count++
       bytes += size
-    } else rmSync(join(folder, name), { force: true })
+    } else ignoreUserError(() => deleteUnlessNewer(join(folder, name)))
   }
+}
+
+function deleteUnlessNewer(path: string): void {
+  readVersionedFile(path, format)
+  rmSync(path, { force: true })
 }

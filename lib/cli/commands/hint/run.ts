@@ -1,5 +1,5 @@
 import { groupBy } from '../../../common/collections.ts'
-import { UserError } from '../../../common/user-error.ts'
+import { ignoreUserError, UserError } from '../../../common/user-error.ts'
 import { isSpoiler, listHintsFor, pickNextHint, toTopicName } from '../../../course/track/next-hint.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import type { Task } from '../../../course/track/task.ts'
@@ -123,7 +123,7 @@ function describeNextHint(next: Hint, command: string): string {
 function loadFailedChecks(task: Task, learner: Learner | undefined) {
   // After a reset, the last result is about code that is gone.
   if (learner === undefined || !isTaskStarted(learner.workspace, task)) return []
-  const last = loadLastResult(task, learner.workspace)
+  const last = ignoreUserError(() => loadLastResult(task, learner.workspace))
   if (!last) return []
   const { report } = last
   return addLikelyCause(

@@ -1,0 +1,1 @@
+export const toReply = (echo) => ({ type: 'echo_ok', echo })
