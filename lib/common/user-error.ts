@@ -25,3 +25,14 @@ export function ignoreUserError<Result>(action: () => Result): Result | undefine
     throw error
   }
 }
+
+/** Runs a step whose failure the caller only reports, and returns its UserError. Any other error is rethrown. */
+export function catchUserError(action: () => void): UserError | undefined {
+  try {
+    action()
+    return undefined
+  } catch (error) {
+    if (error instanceof UserError) return error
+    throw error
+  }
+}

@@ -9,9 +9,13 @@ import type { GradeOptions } from '../grading/grade/job.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import type { Report } from '../report/report.ts'
 import type { Grader } from '../rules/grader/grader.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
+import type { Bundle, BundleResult } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 import { findProgressWorkspace } from './other-languages.ts'
+import type { SourceFile } from './program-snapshot.ts'
+
+/** `sources` is the text that was graded. It's set if the program counts as the learner's progress. */
+export type SubmissionResult = GradeResult & { sources?: SourceFile[] | undefined }
 
 /** Grades a submission without recording the attempt. */
 export async function gradeSubmission(
@@ -23,32 +27,44 @@ export async function gradeSubmission(
     /** Called instead of `grade`, by a caller that wraps it. */
     grade?: GradeFunction | undefined
     /** If `signal` aborts during the debrief, `save` gets the pass at once, so that it isn't lost. It must not throw. */
-    keepPass?: { signal: AbortSignal; save(result: GradeResult): void }
+    keepPass?: { signal: AbortSignal; save(result: SubmissionResult): void }
   },
-): Promise<GradeResult> {
-  const [grading, { loadGrader }, { listPassedPrograms }] = await Promise.all([
+): Promise<SubmissionResult> {
+  const [grading, { loadGrader }, { listPassedPrograms }, { buildWithSources }] = await Promise.all([
     import('../grading/grade/grade.ts'),
     import('../rules/grader/load-grader.ts'),
     import('../grading/lesson/programs.ts'),
+    import('./program-snapshot.ts'),
   ])
   const { task, file, workspace } = submission
   const grader = await loadGrader(findPackageRoot(), task)
   const playRematch =
     workspace && grader.answers && ((bundle: Bundle) => tryRematch(workspace, grader, bundle, sandbox))
-  const passed = listPassedPrograms(findProgressWorkspace(submission, cwd))
+  const progressWorkspace = findProgressWorkspace(submission, cwd)
+  const passed = listPassedPrograms(progressWorkspace)
   const debrief = options.skipDebrief ? {} : { passed, playRematch }
   const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
   const earlier = passed.get(task.number)
   const passedWith = isStub && typeof earlier === 'object' ? earlier.passedWith : undefined
   const { keepPass, grade = grading.grade } = options
+  let sources: SourceFile[] | undefined
+  async function buildAndKeepSources(): Promise<BundleResult> {
+    const built = await buildWithSources(file)
+    sources = built.sources
+    return built.bundled
+  }
+  const build = progressWorkspace && buildAndKeepSources
   const finished = new AbortController()
   const beforeDebrief = (result: GradeResult) =>
-    keepPass?.signal.addEventListener('abort', () => keepPass.save(result), { signal: finished.signal })
+    keepPass?.signal.addEventListener('abort', () => keepPass.save({ ...result, sources }), {
+      signal: finished.signal,
+    })
   try {
-    return await grade(
-      { task, grader, file, isStub, passedWith, sandbox, now, ...options, ...debrief },
+    const result = await grade(
+      { task, grader, file, isStub, passedWith, sandbox, now, build, ...options, ...debrief },
       beforeDebrief,
     )
+    return { ...result, sources }
   } finally {
     finished.abort()
   }

@@ -1,4 +1,4 @@
-import { UserError } from '../common/user-error.ts'
+import { catchUserError } from '../common/user-error.ts'
 import { tryRefreshTypes } from '../course/workspace/create.ts'
 import {
   appendEntry,
@@ -8,26 +8,40 @@ import {
 } from '../course/workspace/journal.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
-import type { GradeResult } from '../grading/grade/result.ts'
 import type { Report } from '../report/report.ts'
-import { findCredit, type GradedProgram, isPartlyChecked } from './other-languages.ts'
+import type { SubmissionResult } from './grade-submission.ts'
+import { findCredit, findProgressWorkspace, type GradedProgram, isPartlyChecked } from './other-languages.ts'
+import { keepPassedProgram } from './passed-programs.ts'
 import { saveRuns } from './saved-runs.ts'
 
 /** Why a program is graded: the learner asked, saved a file, or opened a task whose program has no current result. */
 export type GradingTrigger = 'request' | 'save' | 'opening'
 
-/** Saves the result, and records the learner's progress. Throws a UserError if recording fails. */
+/** Saves the result, keeps a passing program, and records the learner's progress. Throws a UserError if recording fails. */
 export function recordGrading(
   submission: TaskSubmission,
-  result: GradeResult,
+  result: SubmissionResult,
   seed: number,
   session: UserSession,
   trigger: GradingTrigger,
 ): void {
   // A half-typed program doesn't even replace the saved result.
   if (trigger !== 'request' && result.report.verdict === 'build-error') return
+  keepIfPassed(submission, result, session)
   saveRuns(submission, result, session)
   recordProgress(submission, result.report, seed, session, trigger)
+}
+
+/** A failure to keep the program must not cost the learner the pass. */
+function keepIfPassed(
+  submission: TaskSubmission,
+  { report, sources }: SubmissionResult,
+  session: UserSession,
+): void {
+  if (report.verdict !== 'passed' || report.isStub || sources === undefined) return
+  const workspace = findProgressWorkspace(submission, session.cwd)
+  const error = workspace && catchUserError(() => keepPassedProgram(workspace, report.task, sources))
+  if (error) session.notify(error.message)
 }
 
 /** Like `recordGrading`, but returns any error instead of throwing it. */
@@ -64,12 +78,9 @@ export function recordProgress(
   }
   const reason = trigger === 'request' ? trigger : findGain(attempt, readAttempts(workspace, task))
   if (reason === undefined) return
-  try {
-    if (verdict === 'passed' && !report.isStub) appendLocalPass(workspace, attempt)
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error
-    session.notify(error.message)
-  }
+  const error =
+    verdict === 'passed' && !report.isStub && catchUserError(() => appendLocalPass(workspace, attempt))
+  if (error) session.notify(error.message)
   if (reason === 'passes-again') return
   if (credit.kind === 'task-file') tryRefreshTypes(workspace)
   if (!report.isStub) appendEntry(workspace, { kind: 'attempt', ...attempt })

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import type { z } from 'zod'
-import { UserError } from '../common/user-error.ts'
+import { catchUserError } from '../common/user-error.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { resolveLinks } from '../course/workspace/paths.ts'
@@ -13,6 +13,7 @@ import type { GradeResult } from '../grading/grade/result.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
+import { keepSavedPasses } from './passed-programs.ts'
 import type { SavedFeaturedRun, SavedRun, savedResultSchema } from './saved-run-schemas.ts'
 
 /** Has no path, so it stays valid if the workspace moves. */
@@ -41,16 +42,12 @@ export function saveRuns(submission: TaskSubmission, result: GradeResult, sessio
   for (const [id, plan] of plans) files.set(id, { plan, programHash: report.programHash })
   files.set(getResultKey(report.task), { report, run })
   // A failed save doesn't invalidate the verdict, or keep the other files from being saved.
-  const errors: UserError[] = []
-  for (const [id, data] of files) {
-    try {
-      saveRun(workspace, getRunKey(id, submission), data)
-    } catch (error) {
-      if (!(error instanceof UserError)) throw error
-      errors.push(error)
-    }
-  }
-  if (errors[0]) session.notify(errors[0].message)
+  const error =
+    catchUserError(() => keepSavedPasses(workspace)) ??
+    [...files]
+      .map(([id, data]) => catchUserError(() => saveRun(workspace, getRunKey(id, submission), data)))
+      .find(Boolean)
+  if (error) session.notify(error.message)
 }
 
 function toSavedFeaturedRun(trace: Trace, { code, sourceMap }: Bundle): SavedFeaturedRun {

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
@@ -53,6 +53,41 @@ it.each([
   const result = await runWorkbench(['grade', '0.1', '--file', file], { cwd })
   expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining(advice) })
   expect(readAttempts(workspaceIn(cwd), '0.1')).toEqual([])
+})
+
+it.skipIf(!(await hasGoToolchain()))('keeps every file of a Go program that passed', async () => {
+  const files = {
+    'main.go': `package main
+
+import ("encoding/json"; "os"; "app/reply")
+
+func main() {
+\tin, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+\tfor {
+\t\tvar m struct { Src, Dest string; Body map[string]any }
+\t\tif in.Decode(&m) != nil { return }
+\t\tout.Encode(map[string]any{"src": m.Dest, "dest": m.Src, "body": reply.To(m.Body)})
+\t}
+}
+`,
+    'go.mod': 'module app\ngo 1.21\n',
+    'reply/reply.go': `package reply
+
+func To(body map[string]any) map[string]any {
+\treturn map[string]any{"type": body["type"].(string) + "_ok", "in_reply_to": body["msg_id"], "echo": body["echo"]}
+}
+`,
+  }
+  const cwd = await createDirWithWorkspace(files)
+  expect(await spawnWorkbench(['grade', '0.1', '--file', 'main.go'], { cwd })).toMatchObject({ code: 0 })
+  for (const [path, text] of Object.entries(files)) {
+    rmSync(join(cwd, path))
+    const name = path === 'main.go' ? '' : path
+    expect(await runWorkbench(`solution 0.1 ${name} --mine`, { cwd })).toMatchObject({
+      code: 0,
+      stdout: text,
+    })
+  }
 })
 
 describe.skipIf(!(await hasGoToolchain()))('a Go module proxy', () => {

@@ -24,6 +24,8 @@ export type GradeOptions = {
   passedWith?: string | undefined
   /** A prebuilt bundle to use instead of building `file`. */
   bundled?: BundleResult
+  /** Builds `file`, in place of `bundleProgram`. */
+  build?: ((file: string) => Promise<BundleResult>) | undefined
   /** How `sandbox` runs the program. By default, this follows from the bundle. */
   execution?: Execution
   /** The same seed gives the same report, apart from its duration. */
@@ -64,7 +66,7 @@ export type GradingJob = Readonly<
 
 /** The first stage: builds the program, and chooses how it runs. */
 export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Promise<GradingJob> {
-  const { onEvent = () => {} } = options
+  const { onEvent = () => {}, build = bundleProgram } = options
   const startedAt = options.now()
   const checks = uniqueById(options.grader.checks).map(({ id, name, isStar }) => ({
     id,
@@ -72,7 +74,7 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
     required: !isStar,
   }))
   onEvent({ kind: 'planned', checks, runs: planned.length, ...(options.isStub && { isStub: true }) })
-  const bundled = options.bundled ?? (await bundleProgram(options.file))
+  const bundled = options.bundled ?? (await build(options.file))
   const execution = options.execution ?? selectExecution(bundled)
   const isRepeatedShape = ({ scenario, plan }: PlannedRun) =>
     plan.shape !== undefined &&

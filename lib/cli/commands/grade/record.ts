@@ -4,10 +4,10 @@ import { relative } from 'node:path'
 import { loadTrack } from '../../../course/track/load.ts'
 import type { TaskSubmission } from '../../../course/workspace/submission.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
-import type { GradeResult } from '../../../grading/grade/result.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
 import type { Report } from '../../../report/report.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
+import type { SubmissionResult } from '../../../submission/grade-submission.ts'
 import { findCredit, findProgressWorkspace, type GradedProgram } from '../../../submission/other-languages.ts'
 import { type GradingTrigger, tryToRecord } from '../../../submission/record-grading.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -18,7 +18,7 @@ import type { CliContext } from '../../process/context.ts'
  */
 export function recordResult(
   submission: TaskSubmission,
-  result: GradeResult,
+  result: SubmissionResult,
   seed: number,
   context: CliContext,
   trigger: GradingTrigger,
@@ -53,7 +53,7 @@ export function createPassKeeper(
 ) {
   return {
     signal,
-    save(result: GradeResult) {
+    save(result: SubmissionResult) {
       const note = tryToRecord(submission, result, seed, context, trigger)
         ? ", and the pass couldn't be recorded"
         : ''

@@ -9,13 +9,16 @@ export const solutionCommand = {
     'solution 1.1': 'compare it with yours',
     'solution 1.1 acked-flood': 'read another design',
     'solution 1.1 --spoil': 'see it before you pass',
+    'solution 1.1 --mine': 'your last program that passed',
   },
   description:
     'Prints the reference solution, or the design that you name, and lists the other designs. ' +
-    'You must pass the task first, or use --spoil.',
+    'You must pass the task first, or use --spoil. ' +
+    'With --mine, name a file in place of a design to print another file of your program.',
   options: {
     spoil: { flags: '--spoil', help: "show the solution even if you haven't passed" },
     variants: { flags: '--variants', help: 'also print all the other designs' },
+    mine: { flags: '--mine', help: 'print your last program that passed', conflicts: ['spoil', 'variants'] },
   },
 } as const satisfies CliCommand
 

@@ -10,6 +10,7 @@ import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { highlightTypeScript } from '../../../render/format/highlight.ts'
 import { formatDesignRows } from '../../../render/wording/design-rows.ts'
 import type { SolutionInvocation } from './command.ts'
+import { printMine } from './print-mine.ts'
 
 export async function run({
   args: [name = '', designName],
@@ -17,6 +18,10 @@ export async function run({
   context,
 }: SolutionInvocation): Promise<number> {
   const task = resolveTask(name, context)
+  if (options.mine) {
+    printMine(task, designName, context)
+    return 0
+  }
   const learner = findLearner(context)
   const passed = learner !== undefined && getTaskProgress(learner.progress, task).status === 'passed'
   if (!passed && !options.spoil)

@@ -1,0 +1,37 @@
+import { UserError } from '../../../common/user-error.ts'
+import type { Task } from '../../../course/track/task.ts'
+import { requireWorkspace } from '../../../course/workspace/learner.ts'
+import { highlightTypeScript } from '../../../render/format/highlight.ts'
+import { loadPassedProgram } from '../../../submission/passed-programs.ts'
+import type { CliContext } from '../../process/context.ts'
+
+/** Prints one file of the learner's last passing program: the one at `path`, or else the main file. */
+export function printMine({ number }: Task, path: string | undefined, context: CliContext): void {
+  const files = loadPassedProgram(requireWorkspace(context), number)
+  if (files.length === 0)
+    throw new UserError(
+      'no-passed-program',
+      `No passing program is kept for ${number}. The workbench keeps the next one that passes \`npx workbench grade ${number}\`.`,
+    )
+  const paths = files.map((file) => file.path)
+  const chosen = path === undefined ? files[0] : files.find((file) => file.path === path)
+  if (chosen === undefined)
+    throw new UserError(
+      'unknown-file',
+      `Your program for ${number} has no file "${path}". Choose from: ${paths.join(', ')}.`,
+    )
+  const text = chosen.text.replace(/\n$/, '')
+  // A file or a pipe gets the text as it is, with its tabs and line ends.
+  if (context.height === Infinity) context.printRaw(text)
+  else context.print(highlightTypeScript(text.replace(/\r$/gm, ''), context.style.paint))
+  const [, ...others] = paths
+  if (path === undefined && others.length > 0)
+    context.notify(
+      [
+        '',
+        `That's ${chosen.path}. The program's other files:`,
+        ...others.map((other) => `  ${other}`),
+        `Print one: npx workbench solution ${number} <file> --mine`,
+      ].join('\n'),
+    )
+}
