@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
@@ -40,6 +40,52 @@ it.each([
   writeFileSync(getFile('1.5'), '// mine')
   await expectUsageError(`reset 1.5 --from ${from}`, code, cwd)
   expect(readFileSync(getFile('1.5'), 'utf8')).toBe('// mine')
+})
+
+const accented = `// café, 5 €\n${readFileSync(solutionPath('solution.ts'), 'utf8')}`
+const toUtf16 = (text: string) => Buffer.from(text, 'utf16le')
+const inWindows1252 = Buffer.from('// caf\xe9, 5 \x80\r\n', 'latin1')
+
+it.each([
+  ['Windows-1252', inWindows1252],
+  ['UTF-16', toUtf16(`\uFEFF${accented}`)],
+  ['big-endian UTF-16', toUtf16(`\uFEFF${accented}`).swap16()],
+  ['UTF-16 without a byte order mark', toUtf16('// mine\n')],
+])('rejects a source in %s, and changes nothing', async (_, bytes) => {
+  const { cwd, getFile } = await setUp()
+  writeFileSync(getFile('1.1'), bytes)
+  writeFileSync(getFile('1.2'), '// mine')
+  expect(await expectUsageError('reset 1.2 --from 1.1', 'not-utf8', cwd)).toMatch(/1\.1.*Save it as UTF-8/)
+  expect(readFileSync(getFile('1.1'))).toEqual(bytes)
+  expect(readFileSync(getFile('1.2'), 'utf8')).toBe('// mine')
+  expect(existsSync(`${getFile('1.2')}.backup-1`)).toBe(false)
+})
+
+it.each([
+  ['copied', '1.5', /copy of your code for 1\.1\.\n/],
+  ['merged', '2.1', /Comments mark/],
+  ['commented', '4.3', /couldn't be merged/],
+])('a source with a byte order mark and CRLF is %s like a clean one', async (_, task, message) => {
+  const { cwd, getFile } = await setUp()
+  const copy = async (source: string) => {
+    writeFileSync(getFile('1.1'), source)
+    expect((await runWorkbench(`reset ${task} --from 1.1`, { cwd })).stdout).toMatch(message)
+    return readFileSync(getFile(task), 'utf8')
+  }
+  const clean = await copy(accented)
+  expect(clean).toContain('// café, 5 €\n')
+  expect(await copy(`\uFEFF${accented.replaceAll('\n', '\r\n')}`)).toBe(clean.replaceAll('\n', '\r\n'))
+})
+
+it.each([
+  ['Windows-1252', inWindows1252],
+  ['UTF-16', toUtf16(`\uFEFF${accented}`)],
+])('backs up a file in %s byte for byte', async (_, bytes) => {
+  const { cwd, getFile } = await setUp()
+  writeFileSync(getFile('1.1'), accented)
+  writeFileSync(getFile('1.2'), bytes)
+  expect((await runWorkbench('reset 1.2 --from 1.1', { cwd })).code).toBe(0)
+  expect(readFileSync(`${getFile('1.2')}.backup-1`)).toEqual(bytes)
 })
 
 it('offers only the task that the lesson starts from, once it is started and until the task is edited', async () => {

@@ -71,7 +71,7 @@ it("adapts the supplied code to the learner's names", async () => {
     "const main = (self) => {\r\n\tconst fanout = () => {}; self.on('read', fanout); self.on('broadcast', fanout) }\r\nexport default main"
   const { text } = await start('1.1', '2.1', program)
   expect(text).toContain('let fanout2 = 2')
-  expect(text).toContain("self.on('configure', (body) => {\n    fanout2 = body.fanout")
+  expect(text).toContain("self.on('configure', (body) => {\r\n    fanout2 = body.fanout")
 })
 
 it('ignores an attempt that is commented out', async () => {

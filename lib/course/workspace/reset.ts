@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { constants, copyFileSync, readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
@@ -45,9 +46,21 @@ export function copyProgram(workspace: Workspace, from: Task, to: Task): string 
     )
   const source = taskFilePath(workspace, from)
   const folder = dirname(taskFilePath({ folder: resolveLinks(workspace.folder) }, to))
-  const text = rebaseImports(readFileSync(source, 'utf8'), getImportBase(source), resolveLinks(folder))
+  const text = rebaseImports(readSource(source, from), getImportBase(source), resolveLinks(folder))
   // The type argument selects the task's message types, as in `Node<'1.1'>`.
   return text.replace(/(\bNode<\s*['"])\d+\.\d+/g, (_, prefix) => prefix + to.number)
+}
+
+/** Rejects any encoding but UTF-8, because a guess could change the program's strings. Drops a byte order mark. */
+function readSource(file: string, task: Task): string {
+  const bytes = readFileSync(file)
+  // Without a byte order mark, ASCII text in UTF-16 is valid UTF-8 with zero bytes.
+  if (!isUtf8(bytes) || bytes.includes(0))
+    throw new UserError(
+      'not-utf8',
+      `Can't copy ${task.number}: its file isn't UTF-8. It may be UTF-16 or Windows-1252. Save it as UTF-8, then try again.`,
+    )
+  return new TextDecoder().decode(bytes)
 }
 
 /** Copies a file to the first unused `<file>.backup-<n>` and returns that path. */

@@ -23,9 +23,15 @@ export async function buildStartingProgram(
   const built = await bundleProgram(taskFilePath(workspace, from))
   const bundle = built.kind === 'built' ? parseProgram(built.bundle.code) : undefined
   const text = bundle && (await adaptProgram(program, listHandledTypes(bundle), from, to))
-  if (text !== undefined) return { kind: text === program ? 'copied' : 'merged', text }
+  if (text === program) return { kind: 'copied', text }
+  if (text !== undefined) return { kind: 'merged', text: matchLineEndings(text, program) }
   const note = `// This is the stub for ${to.number}. Your code for ${from.number} is in a comment at the end.`
-  return { kind: 'commented', text: `${note}\n${readStub(to)}\n${program.replace(/^(?=.)/gm, '// ')}` }
+  const commented = `${note}\n${readStub(to)}\n${program.replace(/^(?=.)/gm, '// ')}`
+  return { kind: 'commented', text: matchLineEndings(commented, program) }
+}
+
+function matchLineEndings(text: string, program: string): string {
+  return text.replace(/\r?\n/g, program.includes('\r\n') ? '\r\n' : '\n')
 }
 
 /** Returns undefined if we can't be sure that the result would handle each request exactly once. */

@@ -23,7 +23,7 @@ export async function run({ args: [name = ''], options, context }: ResetInvocati
   const workspace = requireWorkspace(context)
   const program = from && (await buildStartingProgram(workspace, from, task))
   const { file, backup } = resetTask(workspace, task, program?.text)
-  // The new stub may use types that an earlier release didn't declare.
+  // The new stub may use types that the workspace doesn't declare yet.
   tryRefreshTypes(workspace)
   const contents = from && program ? describeContents(program, from.number) : 'the stub'
   print(`Reset ${formatPath(file, cwd)} to ${contents}.`)
