@@ -4,7 +4,7 @@ import type { Grader } from '../../rules/grader/grader.ts'
 import { getActiveFaults } from '../../rules/scenarios/active-faults.ts'
 import { advancePlan, applyAction, type LiveAction } from '../../rules/scenarios/live-plan.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
-import { type Fault, listDocumentedPolls, type Plan } from '../../simulator/trace/plan.ts'
+import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { listActions } from '../play/actions.ts'
 import { createDefaultRequest, listObservedKeys } from '../play/request-defaults.ts'
 import { createTaskPlan, shortenTimestamps } from '../play/setup.ts'
@@ -90,13 +90,8 @@ export function findBrokenRule(grader: Grader, challenge: Challenge, plan: Plan)
     polls,
     setup: operations.filter(({ isSetup }) => isSetup),
   })
-  // An attack from 2.3.0 or earlier has no epoch.
-  const actual = describeCluster(shortenTimestamps(plan))
-  const expected = describeCluster(createChallengePlan(grader, challenge))
-  const isSameCluster =
-    isDeepStrictEqual(actual, expected) ||
-    // An attack on 3.2 from 3.2.1 or earlier has no `check_acks`.
-    isDeepStrictEqual(actual, { ...expected, polls: listDocumentedPolls(expected) })
+  const expected = createChallengePlan(grader, challenge)
+  const isSameCluster = isDeepStrictEqual(describeCluster(plan), describeCluster(expected))
   return isSameCluster ? undefined : { kind: 'changed-cluster' }
 }
 

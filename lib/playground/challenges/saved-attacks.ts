@@ -5,6 +5,7 @@ import { statePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { writeFileAtomic } from '../../course/workspace/write-file-atomic.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { readPlanFile, serializePlanFile } from '../play/plan-file.ts'
+import { upgradeAttackName } from '../play/upgrade-attack.ts'
 
 /** `task` is a task's number, and `slug` names one of its challenges. */
 export type ChallengeId = { task: string; slug: string }
@@ -15,7 +16,7 @@ export function saveAttack(workspace: Workspace, id: ChallengeId, plan: Plan, at
   writeFileAtomic(workspace, path, serializePlanFile({ task: id.task, plan }), { durable: true })
 }
 
-/** The learner's latest winning attack, if they have one. Rejects with a UserError if its file is damaged. */
+/** The learner's latest winning attack, if they have one. Rejects with a UserError if its file can't be loaded. */
 export async function loadAttack(workspace: Workspace, id: ChallengeId): Promise<Plan | undefined> {
   const latest = listPlanFiles(workspace, `${id.task}-${id.slug}-yours`).at(-1)
   return latest === undefined ? undefined : (await readPlanFile(latest)).plan
@@ -24,9 +25,8 @@ export async function loadAttack(workspace: Workspace, id: ChallengeId): Promise
 function listPlanFiles(workspace: Workspace, prefix: string): string[] {
   const folder = statePath(workspace, 'attacks')
   const names = existsSync(folder) ? withDiskErrors(folder, () => readdirSync(folder)) : []
-  // A name from 1.0.0 has no timestamp, and sorts first.
   return names
     .sort()
-    .filter((name) => name.replace(/_\d+/, '') === `${prefix}.plan.json`)
+    .filter((name) => upgradeAttackName(name).replace(/_\d+/, '_') === `${prefix}_.plan.json`)
     .map((name) => join(folder, name))
 }

@@ -117,9 +117,9 @@ export async function finishAttack(
 }
 
 /**
- * Repeats a saved plan's requests and faults, which may be from another task or an earlier version. Another program numbers
- * its messages differently, so each drop takes the next message that would give the same node a new value. Returns
- * undefined if there's no such message.
+ * Repeats a saved plan's requests and faults, which may be from another task. Another program numbers its messages
+ * differently, so each drop takes the next message that would give the same node a new value. Returns undefined if
+ * there's no such message.
  */
 export async function replayAttack(target: ChallengeTarget, saved: Plan): Promise<PlayedAttack | undefined> {
   const start = createChallengePlan(target.grader, target.challenge)

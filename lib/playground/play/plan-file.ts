@@ -1,16 +1,20 @@
 import { readFileSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
-import { decodeText } from '../../common/decode-text.ts'
+import { detectEncoding } from '../../common/decode-text.ts'
 import { UserError } from '../../common/user-error.ts'
 import { findTaskByName } from '../../course/track/find.ts'
 import { loadTrack } from '../../course/track/load.ts'
 import { getErrorCode, toDiskError } from '../../course/workspace/disk-error.ts'
+import { isRecord } from '../../simulator/protocol/message.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { upgradeAttack } from './upgrade-attack.ts'
+import { upgradePlan } from './upgrade-plan.ts'
 
 /** `task` is the task's number. */
 export type PlanFile = { task: string; plan: Plan }
 
 const format = 'gossip-workbench-plan'
+/** Raise this when a plan gets a new field, or a field changes its meaning. */
 const version = 1
 const maxMegabytes = 16
 
@@ -41,15 +45,28 @@ ${fields.join(',\n')}
 /** Plan files get shared, so this trusts nothing in them. Rejects with a UserError that names the invalid field. */
 export async function readPlanFile(path: string): Promise<PlanFile> {
   const data = parseJson(path, readText(path))
+  if (isRecord(data) && data.format === format && typeof data.version === 'number' && data.version > version)
+    throw new UserError(
+      'newer-plan-file',
+      `Can't load ${basename(path)}: a newer release of the workbench saved it, in format version ${data.version}. ` +
+        `This release reads version ${version}. Update the workbench, then try again.`,
+    )
+  const { task: name, plan: saved } = await validate(path, data)
+  const task = findTaskByName(loadTrack(), name)
+  if (task === undefined)
+    throw createInvalidPlanError(path, `task: expected a task such as "1.1", but got "${name}"`)
+  const plan = upgradeAttack(task.number, upgradePlan(task.number, saved))
+  // An upgrade may add requests, which count toward the limits on a plan's work.
+  if (plan !== saved) await validate(path, { format, version, task: name, plan })
+  return { task: task.number, plan }
+}
+
+async function validate(path: string, data: unknown): Promise<PlanFile> {
   // Loading zod is slow, and most commands never read a plan file.
   const { findPlanFileIssue } = await import('./plan-schema.ts')
   const detail = findPlanFileIssue(data, { format, version })
   if (detail !== undefined) throw createInvalidPlanError(path, detail)
-  const { task: name, plan } = data as PlanFile
-  const task = findTaskByName(loadTrack(), name)
-  if (task === undefined)
-    throw createInvalidPlanError(path, `task: expected a task such as "1.1", but got "${name}"`)
-  return { task: task.number, plan }
+  return data as PlanFile
 }
 
 function readText(path: string): string {
@@ -59,10 +76,13 @@ function readText(path: string): string {
     // Reading a pipe could block forever.
     if (!stats.isFile()) throw new UserError('not-a-file', `${path} is a pipe or device. Use a regular file.`)
     if (stats.size > maxMegabytes * 1e6) throw createInvalidPlanError(path, `it exceeds ${maxMegabytes} MB`)
-    return decodeText(readFileSync(path))
+    const bytes = readFileSync(path)
+    return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes)
   } catch (error) {
     const code = getErrorCode(error)
     if (error instanceof UserError) throw error
+    if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA')
+      throw createInvalidPlanError(path, "it isn't UTF-8 text, and may be Windows-1252")
     if (code === 'ENOENT' || code === 'ENOTDIR')
       throw new UserError('no-file', `${path} doesn't exist. Check the path.`)
     if (code === 'EACCES' || code === 'EPERM')

@@ -16,7 +16,6 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { type Fault, observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { observeWrittenKeys } from './setup.ts'
 
 export type PlanOutcome =
   | Exclude<Agreement, { kind: 'differ' }>
@@ -40,7 +39,7 @@ export async function replayPlan(
   if (bundled.kind === 'build-error')
     return { outcome: { kind: 'error', error: explainBuildError(bundled.error, program.file) } }
   const { bundle } = bundled
-  const [trace] = (await runBundle(sandbox, bundle, [observeWrittenKeys(plan)])) as [Trace]
+  const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
   const error = await explainExit(new Run(trace), bundle, { ...program, execution: selectExecution(bundled) })
   return { outcome: error ? { kind: 'error', error } : getOutcome(trace, grader), featuredRun: trace, bundle }
 }

@@ -115,7 +115,7 @@ export function preparePlanForPlayground({ unobserved, ...graded }: Plan): Plan 
   const caps = { ...plan.caps }
   for (const cap of Object.keys(playgroundCaps) as (keyof typeof playgroundCaps)[])
     caps[cap] = Math.max(caps[cap] ?? 0, playgroundCaps[cap])
-  return observeWrittenKeys({ ...truncatePlan(plan, plan.until), caps })
+  return { ...truncatePlan(plan, plan.until), caps }
 }
 
 function createGrid(count: number) {

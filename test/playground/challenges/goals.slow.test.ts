@@ -102,16 +102,6 @@ describe.each(shippedChallenges)('$name', ({ task, grader, challenge }) => {
     )
 })
 
-it('accepts an attack on 3.2 that was saved without check_acks', () => {
-  const shipped = shippedChallenges.find(({ task }) => task.number === '3.2')
-  assert(shipped)
-  const { grader, challenge } = shipped
-  const { polls = [], ...plan } = createChallengePlan(grader, challenge)
-  const oldPolls = polls.filter(({ rounds }) => rounds[0]?.[0]?.type !== 'check_acks')
-  expect(oldPolls).toHaveLength(polls.length - 1)
-  expect(findBrokenRule(grader, challenge, { ...plan, polls: oldPolls })).toBeUndefined()
-})
-
 it.each(shippedChallenges)('rejects an attack on $name with a poll of its own', ({ grader, challenge }) => {
   const plan = createChallengePlan(grader, challenge)
   const extra = { from: 500, everyMs: 500, rounds: [[{ type: 'topology', topology: {} }, { type: 'x' }]] }

@@ -27,7 +27,7 @@ const withFields = (fields: object) => serializePlanFile({ task: '1.1', plan: { 
 const withRequest = (json: string) =>
   valid.replace('"operations": []', `"operations": [{"at":1,"client":"c1","node":"n1","body":${json}}]`)
 
-function read(text: string) {
+function read(text: string | Buffer) {
   writeFileSync(file, text)
   return readPlanFile(file)
 }
@@ -49,9 +49,10 @@ describe('an invalid plan file', () => {
   const everyLink = { from: Array(200).fill('n1'), to: Array(200).fill('n2') }
   it.each([
     ['invalid JSON', valid.slice(0, 50)],
+    ["isn't UTF-8", Buffer.from(withRequest('{"type":"add","value":"café"}'), 'latin1')],
     ['expected object, but got null', 'null'],
     ['format: ', '{"name":"a package"}'],
-    ['version: expected 1, but got 2', valid.replace('"version": 1', '"version": 2')],
+    ['version: expected 1, but got 0', valid.replace('"version": 1', '"version": 0')],
     ['task: ', valid.replace('"1.1"', '"9.9"')],
     ['plan.nodes: ', withFields({ nodes: ['n1', 'n1'] })],
     ['plan.nodes[0]: ', withFields({ nodes: ['constructor'] })],
@@ -60,6 +61,7 @@ describe('an invalid plan file', () => {
     ['plan.until: expected number to be >=0, but got -1', withFields({ until: -1 })],
     ['plan.until: ', withFields({ until: 1e15 })],
     ['plan.untill: unknown field', withFields({ untill: 1 })],
+    ['plan.expects.convergeWithin: unknown field', withFields({ expects: { convergeWithin: 1 } })],
     ['plan.topology.n3: ', withFields({ topology: { n3: [] } })],
     ['plan.caps.events: ', withFields({ caps: { events: 1e12 } })],
     ['plan.contract.add.value: ', withFields({ contract: { add: { value: 'toString' } } })],
