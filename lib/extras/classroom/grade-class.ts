@@ -77,15 +77,22 @@ async function gradeAndSave(
   submission: ClassSubmission,
   job: ClassJob,
 ): Promise<Result> {
-  const { seed, version, isolation, sectionFormat } = job.manifest
+  const { seed, version, isolation } = job.manifest
   const { number: task, title } = submission.task
   const earlier = job.report.readAttempts({ learner: id, task })
   const result = await gradeSubmission(submission, earlier, job).catch(describeFailure)
   // Ctrl-C kills the workers, which must not count against the learner.
   job.signal.throwIfAborted()
-  const { inputs, outcome, filesHash = outcome.kind, submissionHash, loadedFiles, contentHashes } = result
+  const {
+    inputs,
+    outcome,
+    filesHash = outcome.kind,
+    submissionHash = filesHash,
+    loadedFiles,
+    contentHashes,
+  } = result
   const files = { filesHash, submissionHash, loadedFiles, contentHashes, intake: submission.intake }
-  const run = { source, seed, version, isolation, sectionFormat }
+  const run = { source, seed, version, isolation }
   job.report.addAttempt({ learner: id, task, title, ...run, isLate, ...files, inputs, outcome })
   job.onProgress()
   return result
@@ -100,7 +107,7 @@ function countWorkers(): number {
 type Result = Pick<ClassAttempt, 'outcome' | 'inputs'> & Partial<AttemptFiles>
 
 /** A saved grade is reused only if these are the same in this run. */
-const runSettings = ['seed', 'version', 'isolation', 'sectionFormat'] as const
+const runSettings = ['seed', 'version', 'isolation'] as const
 
 async function gradeSubmission(
   submission: ClassSubmission,

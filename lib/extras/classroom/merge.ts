@@ -5,7 +5,7 @@ import { formatList } from '../../common/format.ts'
 import { UserError } from '../../common/user-error.ts'
 import { extendManifest, joinTasks } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
-import { type ClassAttempt, type ClassManifest, sectionFormat } from './records/records.ts'
+import type { ClassAttempt, ClassManifest } from './records/records.ts'
 import { formatShard } from './records/shard.ts'
 import { getAttemptName, getAttemptsFolder, manifestFile, type ReportFolder } from './report-folder.ts'
 
@@ -65,7 +65,7 @@ function loadShard(folder: ReportFolder): FinishedShard {
   if (manifest === undefined)
     reject(
       'invalid-manifest',
-      `${join(folder.path, manifestFile)} is damaged, or from another version of the workbench. Grade that shard again, into a new folder.`,
+      `${join(folder.path, manifestFile)} is damaged. Grade that shard again, into a new folder.`,
     )
   const { shard } = manifest
   if (shard === undefined)
@@ -74,8 +74,6 @@ function loadShard(folder: ReportFolder): FinishedShard {
       `${folder.path} is the report of a whole class. Specify only folders graded with --shard.`,
     )
   const label = `shard ${formatShard(shard)} in ${folder.path}`
-  if (manifest.sectionFormat !== sectionFormat)
-    reject('incompatible-shard', `${label} is from another version of the workbench. Grade it again.`)
   if (!manifest.isFinished) reject('unfinished-shard', `${label} didn't finish. Run it again to resume.`)
   if (Object.keys(manifest.attempts).length !== new Set(manifest.entries.map(({ id }) => id)).size)
     reject('invalid-manifest', `the ${manifestFile} of ${label} was edited. Grade that shard again.`)

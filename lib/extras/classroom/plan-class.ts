@@ -14,7 +14,7 @@ import type { MappingRow } from './intake/mapping.ts'
 import { type FolderLayout, type Roster, readRoster } from './intake/roster.ts'
 import { findSubmittedTasks, type Intake, selectSubmissions } from './intake/submissions.ts'
 import { isWithin } from './isolation/files.ts'
-import { type ClassManifest, sectionFormat } from './records/records.ts'
+import { type ClassManifest, reportFormat } from './records/records.ts'
 import { isInShard, type Shard } from './records/shard.ts'
 import { type ReportFolder, transientPrefix } from './report-folder.ts'
 
@@ -105,7 +105,7 @@ function addMappedLearners({ learners }: Roster, mapping: MappingRow[]): void {
         'ambiguous-learner',
         `Can't tell which ${name} --map means. Add the learner's ID, as in "${displayNames.get(name)}".`,
       )
-    learners.push({ id: `name:${name}`, name, displayName: name, uploads: [] })
+    learners.push({ id: `name:${name}`, name, displayName: name, prefix: '', uploads: [] })
   }
 }
 
@@ -139,9 +139,8 @@ function describeRun(
   // Only one shard lists the files that belong to no learner.
   const unowned = shard === undefined || shard.part === 1 ? roster.skipped : []
   return {
-    format: 'gossip-workbench-class/3',
+    format: reportFormat,
     version,
-    sectionFormat,
     seed,
     isolation,
     shard: shard && {
@@ -153,7 +152,7 @@ function describeRun(
       tasks: settings,
     },
     tasks: settings,
-    entries: learners.map(({ id, displayName, account, prefix = '' }) => ({
+    entries: learners.map(({ id, displayName, account, prefix }) => ({
       id,
       name: displayName,
       account,

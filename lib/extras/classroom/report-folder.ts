@@ -10,12 +10,15 @@ import { type ClassLearner, listLearners } from './intake/learners.ts'
 import { readBounded } from './isolation/files.ts'
 import { hasSameContents } from './records/attempt-files.ts'
 import {
+  type AttemptFile,
   attemptFileName,
-  attemptSchema,
+  attemptFileSchema,
   type ClassAttempt,
   type ClassManifest,
   manifestSchema,
+  reportFormat,
 } from './records/records.ts'
+import { upgradeReportFile } from './upgrade-report.ts'
 
 export const manifestFile = 'class.json'
 /** Starts the names of the lock and of unfinished files. */
@@ -47,16 +50,20 @@ export class ReportFolder {
 
   /**
    * Marks the folder as unfinished, and deletes the pages that `manifest` no longer has.
-   * Throws a UserError, before changing anything, if the run would overwrite a file that we didn't write.
+   * Throws a UserError, before changing anything, if the run would overwrite a file that we didn't write or can't
+   * understand.
    */
   begin(manifest: ClassManifest): void {
     const owned = this.listOwnedFiles()
     if (owned.size === 0 && existsSync(join(this.path, manifestFile)))
       throw new UserError(
         'unreadable-report',
-        `Can't add to ${this.path}: its ${manifestFile} is damaged, or from another version of the workbench. ` +
+        `Can't add to ${this.path}: its ${manifestFile} is damaged. ` +
           'Its grades are unchanged. Choose another folder with --report, and grade each export into it.',
       )
+    // Loading rejects an attempt in a newer format.
+    for (const id of new Set(manifest.entries.map((entry) => entry.id)))
+      for (const name of this.listAttempts(id)) this.#load(join(getAttemptsFolder(id), name))
     const needed = listOutputs(manifest)
     this.#change(this.path, () => {
       for (const name of needed) {
@@ -85,11 +92,7 @@ export class ReportFolder {
 
   /** Returns undefined if the manifest is missing or invalid. */
   readManifest(): ClassManifest | undefined {
-    try {
-      return manifestSchema.parse(JSON.parse(this.#readText(manifestFile)))
-    } catch {
-      return undefined
-    }
+    return manifestSchema.safeParse(this.#load(manifestFile)?.data).data
   }
 
   /** The files that an earlier run wrote here, relative to the folder. */
@@ -107,15 +110,11 @@ export class ReportFolder {
 
   /** Returns undefined if the file is missing, edited or invalid. */
   readAttempt(id: string, name: string): ClassAttempt | undefined {
-    try {
-      const text = this.#readText(join(getAttemptsFolder(id), name))
-      const json = text.slice(addChecksum('').length - 1, -1)
-      if (text !== addChecksum(json)) return undefined
-      const attempt = JSON.parse(json)
-      return attemptSchema.safeParse(attempt).success ? attempt : undefined
-    } catch {
-      return undefined
-    }
+    const { text = '', data } = this.#load(join(getAttemptsFolder(id), name)) ?? {}
+    // Parsing would drop the fields of a saved report that the schema lacks.
+    if (!isAttemptFile(data)) return undefined
+    const json = text.slice(text.indexOf(attemptKey) + attemptKey.length, -1)
+    return sha256(json) === data.sha256 ? data.attempt : undefined
   }
 
   readHistory({ entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
@@ -160,8 +159,16 @@ export class ReportFolder {
     file.commit()
   }
 
-  #readText(name: string): string {
-    return readBounded(join(this.path, name), maxJsonBytes).toString()
+  /** Returns undefined unless the file holds JSON. Throws a UserError if its format is newer than ours. */
+  #load(name: string): { text: string; data: unknown } | undefined {
+    const path = join(this.path, name)
+    try {
+      const text = readBounded(path, maxJsonBytes).toString()
+      return { text, data: upgradeReportFile(JSON.parse(text), path) }
+    } catch (error) {
+      if (error instanceof UserError) throw error
+      return undefined
+    }
   }
 
   write(name: string, contents: string): void {
@@ -214,8 +221,10 @@ export function getAttemptName(key: Pick<ClassAttempt, 'task' | 'source' | 'file
   return `${key.task}_${sha256(JSON.stringify([key.source, key.filesHash, key.seed])).slice(0, 20)}.json`
 }
 
-/** Each file carries its own checksum, so that the attempts of an interrupted run can be verified too. */
-const addChecksum = (json: string) => `{"sha256":"${sha256(json)}","attempt":${json}}`
+const attemptKey = '"attempt":'
+const addChecksum = (json: string): string =>
+  `{"format":"${reportFormat}","sha256":"${sha256(json)}",${attemptKey}${json}}`
+const isAttemptFile = (data: unknown): data is AttemptFile => attemptFileSchema.safeParse(data).success
 
 export const getAttemptsFolder = (id: string) => join('graded', toFileName(id))
 export const pageFile = (learner: string) => `${toFileName(learner)}.html`

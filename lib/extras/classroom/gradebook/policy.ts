@@ -64,8 +64,7 @@ function replacesPractice(other: ClassAttempt, practice: ClassAttempt): boolean 
     practice.seed === defaultSeed &&
     practice.outcome.kind === 'graded' &&
     other.seed !== defaultSeed &&
-    // A report from 1.0.0 keeps its grades until the program is graded again.
-    other.submissionHash !== undefined &&
+    !other.sparesPractice &&
     isSameProgram(practice, other)
   )
 }

@@ -2,7 +2,6 @@ import { compareNaturally, groupBy } from '../../../common/collections.ts'
 import { quoteForShell } from '../../../common/quote-for-shell.ts'
 import { UserError } from '../../../common/user-error.ts'
 import type { ClassEntry, ClassManifest } from '../records/records.ts'
-import { findClassroomPrefix } from './export-names.ts'
 
 /** A row of the gradebook. `name` is unique in the report, but is only a label: it changes when a namesake arrives. */
 export type ClassLearner = Pick<ClassEntry, 'name' | 'account'> & { entries: [ClassEntry, ...ClassEntry[]] }
@@ -35,11 +34,11 @@ function suggestName({ name, account }: ClassEntry): string {
 function groupEntries({ entries, emails, assignments = [] }: ClassManifest): ClassLearner[] {
   // An assignment's prefix applies to the whole report, whichever folder a repository arrives in.
   const prefixes = [
-    ...new Set([...assignments.map((name) => `${name}-`), ...entries.map(getRemovedPrefix)]),
+    ...new Set([...assignments.map((name) => `${name}-`), ...entries.map(({ prefix }) => prefix)]),
   ].sort((a, b) => b.length - a.length)
   const sorted = entries
     .map((entry) => {
-      if (!hasPlainName(entry) || getRemovedPrefix(entry) !== '') return entry
+      if (!hasPlainName(entry) || entry.prefix !== '') return entry
       const prefix = prefixes.find((start) => entry.name.startsWith(start) && entry.name !== start)
       return { ...entry, name: entry.name.slice(prefix?.length) }
     })
@@ -58,12 +57,6 @@ export const hasPermanentId = ({ id, account }: ClassEntry, { emails }: ClassMan
 
 /** A browser numbers a second download, and Blackboard dates each attempt. */
 export const removeCopySuffix = (name: string) => name.replace(/ ?\(\d+\)$|_attempt_\d{4}-.*/, '')
-
-function getRemovedPrefix({ prefix, name, source }: ClassEntry): string {
-  if (prefix !== undefined) return prefix
-  const inferred = findClassroomPrefix(source)
-  return name.startsWith(inferred) ? '' : inferred
-}
 
 /** Appends the ID to each name that is shared. */
 export function assignUniqueNames<Named extends Pick<ClassEntry, 'name' | 'account'>>(all: Named[]): Named[] {
@@ -165,7 +158,11 @@ export function checkNewNames(run: ClassManifest, known: ClassEntry[]): void {
   }
 }
 
-export function describeAmbiguity(a: Omit<ClassEntry, 'tasks'>, b: typeof a, advice: string): UserError {
+export function describeAmbiguity(
+  a: Pick<ClassEntry, 'name' | 'account' | 'source'>,
+  b: typeof a,
+  advice: string,
+): UserError {
   const [first, second] = [a, b].map(
     ({ name, account, source }) => `${name} (${account ? `ID ${account.id}` : 'no ID'}) in ${source}`,
   )

@@ -47,17 +47,17 @@ export const hasSameContents = (a: AttemptFiles, b: AttemptFiles) =>
 export function isGradeOf(attempt: ClassAttempt, digest: SubmissionDigest, path: string): boolean {
   if (attempt.outcome.kind !== 'graded') return false
   const current = identifyFiles(digest, path, attempt.loadedFiles)
-  if (current.submissionHash === getSubmissionHash(attempt)) return true
+  if (current.submissionHash === attempt.submissionHash) return true
   // A new file can fix a failure, by joining a Go package or changing how an import resolves.
   return attempt.outcome.report.verdict === 'passed' && current.filesHash === attempt.filesHash
 }
 
 export function isSameProgram(a: ClassAttempt, b: ClassAttempt): boolean {
-  if (a.filesHash === b.filesHash || getSubmissionHash(a) === getSubmissionHash(b)) return true
+  if (a.filesHash === b.filesHash || a.submissionHash === b.submissionHash) return true
   // Renaming a file can break a program, and that resubmission must not replace a pass with the same seed.
   if (a.seed === b.seed) return false
   if (hasSameContents(a, b)) return true
-  // Version 1.0.0 didn't hash the loaded files, but it did hash the code that was built from them.
+  // If only one attempt has the hashes of its loaded files, compare the code that was built from them.
   return (
     (a.contentHashes === undefined) !== (b.contentHashes === undefined) &&
     a.outcome.kind === 'graded' &&
@@ -66,7 +66,6 @@ export function isSameProgram(a: ClassAttempt, b: ClassAttempt): boolean {
   )
 }
 
-const getSubmissionHash = ({ submissionHash, filesHash }: AttemptFiles) => submissionHash ?? filesHash
 /** On macOS and Windows, an import may spell a file's name differently. */
 const normalizeName = (name: string) => name.replaceAll('\\', '/').normalize().toLowerCase()
 const hashJson = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('hex')

@@ -4,12 +4,20 @@ import { taskNumberSchema } from '../../../report/schema-fields.ts'
 import { shippedMatchSchema } from '../copies/shipped-match.ts'
 import { skipReasons } from './skipped.ts'
 
+export const formatPrefix = 'gossip-workbench-class/'
+/**
+ * Increase this, and extend `upgradeReportFile`, when saved files no longer fit these schemas, or saved sections no
+ * longer fit the page's styles or script.
+ */
+export const formatVersion = 4
+export const reportFormat = `${formatPrefix}${formatVersion}` as const
+
 const outcomeSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('graded'),
     report: reportSchema,
     match: shippedMatchSchema.optional(),
-    /** HTML for the learner's page, in the attempt's `sectionFormat`. */
+    /** HTML for the learner's page. */
     section: z.string(),
   }),
   /** missing: not submitted. refused: not gradable. needs-go: the machine lacks Go or a module. broke: it failed. */
@@ -20,7 +28,7 @@ const isolationSchema = z.enum(['bubblewrap', 'processes'])
 
 export const attemptFileName = /^[\d.]+_[0-9a-f]{20}\.json$/
 
-export const attemptSchema = z.object({
+const attemptSchema = z.object({
   /** The `id` of the learner's entry. */
   learner: z.string().min(1),
   task: taskNumberSchema,
@@ -29,18 +37,19 @@ export const attemptSchema = z.object({
   source: z.string(),
   /** A hash of the program's files; see `identifyFiles`. If there was no program to run, it's the kind of the outcome. */
   filesHash: z.string(),
-  /** A hash of all submitted files. Version 1.0.0 saved it as `filesHash`. */
-  submissionHash: z.string().optional(),
+  /** A hash of all submitted files, or else the same as `filesHash`. */
+  submissionHash: z.string(),
   /** The files that a successful build loaded, relative to the submission. */
   loadedFiles: z.array(z.string()).optional(),
   /** The sorted hashes of those files, which identify the program under any name. */
   contentHashes: z.array(z.string()).optional(),
   seed: z.int(),
+  /** Set if a practice-seed grade of the same program from another folder still counts. See `replacesPractice`. */
+  sparesPractice: z.literal(true).optional(),
   /** Orders the attempts that have the same learner, task and source. */
   revision: z.int(),
   isLate: z.boolean(),
   version: z.string(),
-  sectionFormat: z.int(),
   isolation: isolationSchema,
   /** The submitted files that were used, relative to the class folder. */
   inputs: z.array(z.string()).optional(),
@@ -57,8 +66,12 @@ export const attemptSchema = z.object({
   outcome: outcomeSchema,
 })
 
-/** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
-export const sectionFormat = 5
+/** Each file carries its own checksum, so that the attempts of an interrupted run can be verified too. */
+export const attemptFileSchema = z.object({
+  format: z.literal(reportFormat),
+  sha256: z.string(),
+  attempt: attemptSchema,
+})
 
 const entrySchema = z.object({
   /** Such as "canvas:11". See `identifyLearner`. */
@@ -67,8 +80,8 @@ const entrySchema = z.object({
   account: z.object({ platform: z.enum(['moodle', 'canvas']), id: z.string() }).optional(),
   /** The name of the class folder. */
   source: z.string(),
-  /** The Classroom assignment that was removed from the start of `name`, or ''. Version 1.0.0 didn't record it. */
-  prefix: z.string().optional(),
+  /** The Classroom assignment that was removed from the start of `name`, or ''. */
+  prefix: z.string(),
   /** The tasks that runs on that folder set out to grade. */
   tasks: z.array(taskNumberSchema),
 })
@@ -99,9 +112,8 @@ const shardSchema = z.object({
  * `tasks`, `entries`, `emails` and `attempts` include earlier runs, and the other fields describe the latest.
  */
 export const manifestSchema = z.object({
-  format: z.literal('gossip-workbench-class/3'),
+  format: z.literal(reportFormat),
   version: z.string(),
-  sectionFormat: z.int(),
   seed: z.int(),
   isolation: isolationSchema,
   /** Absent if the folder holds the whole class. */
@@ -121,9 +133,10 @@ export const manifestSchema = z.object({
 
 /** The result of grading one submission for one task. A report never deletes one. */
 export type ClassAttempt = z.infer<typeof attemptSchema>
+export type AttemptFile = z.infer<typeof attemptFileSchema>
 /** The result that counts for one learner and task. In the report's files, `learner` is a name. */
 export type ClassRecord = Pick<ClassAttempt, 'learner' | 'task' | 'title' | 'inputs' | 'outcome'> &
-  Partial<Pick<ClassAttempt, 'seed' | 'isLate' | 'isolation' | 'sectionFormat'>>
+  Partial<Pick<ClassAttempt, 'seed' | 'isLate' | 'isolation'>>
 export type ClassOutcome = ClassRecord['outcome']
 /** A learner's appearance in one class folder. */
 export type ClassEntry = z.infer<typeof entrySchema>

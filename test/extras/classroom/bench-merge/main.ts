@@ -65,6 +65,7 @@ function writeShards(samples: ReportFolder, folder: string, classSize: number): 
     name: `learner${id}`,
     account: { platform: 'canvas' as const, id: String(id) },
     source: 'in',
+    prefix: '',
     tasks,
   }))
   print('class', `${classSize} × ${tasks.length} tasks`, `in ${shardCount} shards`)

@@ -1,7 +1,6 @@
-import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { ReportFolder } from '../../../../lib/extras/classroom/report-folder.ts'
 import { expectUsageError, runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { readTree } from '../../../support/read-tree.ts'
@@ -68,12 +67,10 @@ it.each([
   ])
 })
 
-it("keeps last week's grade when the page format changes, but not when its record was edited", async () => {
+it("keeps last week's grade, but not when its record was edited", async () => {
   const cwd = createTempDir({ 'in/ada/0.1.ts': passing })
   await runClass(cwd, 'in')
   const [file = ''] = listAttemptFiles(join(cwd, 'class-report'))
-  const { attempt } = JSON.parse(readFileSync(file, 'utf8'))
-  new ReportFolder(join(cwd, 'class-report')).addAttempt({ ...attempt, sectionFormat: 0 })
   await runClass(cwd, 'in --task 1.1')
   expect(readGradebook(cwd)).toEqual(['ada,,,1,0,1,,'])
   appendFileSync(file, ' ')
@@ -154,7 +151,7 @@ it.each([
     'no-worksheet',
   ],
   [
-    'a report from an earlier version',
+    'a report in an unknown format',
     { 'class-report/class.json': '{"format":"gossip-workbench-class/2"}' },
     '',
     'unreadable-report',

@@ -68,7 +68,6 @@ it.each<[string, string, (cwd: string) => unknown]>([
   ['its learners removed', 'invalid-manifest', editManifest({ entries: [] })],
   ['an unfinished run', 'unfinished-shard', editManifest({ isFinished: false })],
   ['no shard number', 'not-a-shard', editManifest({ shard: undefined })],
-  ['old pages', 'incompatible-shard', editManifest({ sectionFormat: 0 })],
   ['a lost record', 'missing-record', (cwd) => rmSync(findAttempt(cwd))],
   ['an edited record', 'modified-record', (cwd) => appendFileSync(findAttempt(cwd), ' ')],
   ['another version', 'mixed-runs', editManifest({ version: '9.9.9' })],

@@ -47,8 +47,8 @@ it.each<[string, string | RegExp, string]>([
 })
 
 it.each([
-  { name: 'keeps a section in the current format', isCurrent: true },
-  { name: 'replaces a section in the previous format', isCurrent: false },
+  { name: 'keeps a section from this release', isCurrent: true },
+  { name: 'replaces a section from another release', isCurrent: false },
 ])('resuming $name', async ({ isCurrent }) => {
   const cwd = createTempDir({ 'in/ada.ts': passing })
   await gradeEcho(cwd)
@@ -57,7 +57,7 @@ it.each([
   ).attempt
   new ReportFolder(join(cwd, 'out')).addAttempt({
     ...saved,
-    sectionFormat: saved.sectionFormat - (isCurrent ? 0 : 1),
+    version: isCurrent ? saved.version : '0.0.1',
     outcome: { ...saved.outcome, section: 'saved markup' } as ClassAttempt['outcome'],
   })
   expect((await gradeEcho(cwd)).code).toBe(0)

@@ -35,9 +35,8 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     })),
   )
   const manifest: ClassManifest = {
-    format: 'gossip-workbench-class/3',
+    format: 'gossip-workbench-class/4',
     version: '',
-    sectionFormat: 1,
     seed: 1,
     isolation: 'bubblewrap',
     tasks: [],

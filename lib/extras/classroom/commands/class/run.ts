@@ -57,6 +57,8 @@ function openReport(
   name = 'class-report',
 ): Promise<ReportFolder> {
   const path = resolveSymlinks(resolve(cwd, name))
+  // Taking the lock changes the folder, so a report in a newer format is rejected first.
+  new ReportFolder(path).readManifest()
   const onWait = () =>
     notify(`Waiting for another run's lock on ${formatPath(path, cwd)}. Press Ctrl-C to cancel.`)
   return lockReport(path, { signal, onWait, onExit })

@@ -1,0 +1,62 @@
+import { z } from 'zod'
+import { UserError } from '../../common/user-error.ts'
+import { findClassroomPrefix } from './intake/export-names.ts'
+import { formatPrefix, formatVersion, reportFormat } from './records/records.ts'
+
+// Releases 1.0.0 to 3.2.3 wrote format 3. These schemas name only the fields that need converting.
+
+const manifest3 = z.looseObject({
+  format: z.literal(`${formatPrefix}3`),
+  entries: z.array(z.looseObject({ name: z.string(), source: z.string(), prefix: z.string().optional() })),
+})
+
+const attemptFile3 = z.looseObject({
+  format: z.undefined().optional(),
+  attempt: z.looseObject({
+    sectionFormat: z.literal(5),
+    filesHash: z.string(),
+    submissionHash: z.string().optional(),
+    outcome: z.looseObject({ kind: z.string(), section: z.string().optional() }),
+  }),
+})
+
+const versionedFile = z.object({ format: z.string().startsWith(formatPrefix) })
+
+/**
+ * Converts a report folder's parsed manifest or attempt file to the current format. The caller validates the result.
+ * Throws a UserError if the format is newer than ours.
+ */
+export function upgradeReportFile(file: unknown, path: string): unknown {
+  const version = Number(versionedFile.safeParse(file).data?.format.slice(formatPrefix.length))
+  if (version === formatVersion) return file
+  if (version > formatVersion)
+    throw new UserError(
+      'newer-report',
+      `Can't read ${path}: a newer release of the workbench wrote it, in format ${version}. ` +
+        `This release reads formats up to ${formatVersion}. Update the workbench, and run the command again.`,
+    )
+  const manifest = manifest3.safeParse(file).data
+  if (manifest) return { ...manifest, format: reportFormat, entries: manifest.entries.map(upgradeEntry) }
+  const saved = attemptFile3.safeParse(file).data
+  return saved ? { ...saved, format: reportFormat, attempt: upgradeAttempt(saved.attempt) } : file
+}
+
+type Entry3 = z.infer<typeof manifest3>['entries'][number]
+type Attempt3 = z.infer<typeof attemptFile3>['attempt']
+
+/** 1.0.0 removed a Classroom assignment from the start of a name without recording it. */
+function upgradeEntry(entry: Entry3): Entry3 {
+  const inferred = findClassroomPrefix(entry.source)
+  return { ...entry, prefix: entry.prefix ?? (entry.name.startsWith(inferred) ? '' : inferred) }
+}
+
+function upgradeAttempt({ sectionFormat: _, outcome, ...attempt }: Attempt3): object {
+  // Early releases saved the player's table without `failure`, and the player crashes if it's absent.
+  // A program's text can't match this, because its quotes are escaped.
+  const section = outcome.section?.replace('"table":{"frames":', '"table":{"failure":[],"frames":')
+  const upgraded = { ...attempt, outcome: { ...outcome, section } }
+  if (attempt.submissionHash !== undefined) return upgraded
+  // 1.0.0 saved the submission's hash as `filesHash`, and counted a practice-seed pass from any other folder.
+  const hasProgram = attempt.filesHash !== outcome.kind
+  return { ...upgraded, submissionHash: attempt.filesHash, ...(hasProgram && { sparesPractice: true }) }
+}

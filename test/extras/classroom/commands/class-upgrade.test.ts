@@ -1,0 +1,120 @@
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { expectUsageError, runWorkbench } from '../../../cli/in-process.ts'
+import { createTempDir } from '../../../cli/workbench.ts'
+import { readTree } from '../../../support/read-tree.ts'
+import { listAttemptFiles, passing, readCsv } from './class-fixtures.ts'
+
+/*
+ * Each release wrote its folders with these commands. Ada passes 0.1, and Bob fails 0.1 and 1.1.
+ * The pages are left out, because every run rewrites them from the attempts.
+ *
+ *   class hw1-submissions --task 0.1 1.1 --seed 7 --points 0.1=10 --report report
+ *   class hw1-submissions --task 0.1 --seed 7 --points 0.1=10 --shard 1/1 --report shard
+ */
+const stored = join(import.meta.dirname, '../../../stored/class')
+
+function copyRelease(release: string, files: Record<string, string> = {}): string {
+  const cwd = createTempDir(files)
+  cpSync(join(stored, release), cwd, { recursive: true })
+  return cwd
+}
+
+async function runClass(cwd: string, args: string) {
+  expect(await runWorkbench(`class ${args}`, { cwd })).toMatchObject({ code: 0 })
+}
+
+const readText = (...path: string[]) => readFileSync(join(...path), 'utf8')
+const readJson = (...path: string[]) => JSON.parse(readText(...path))
+const tables = ['gradebook.csv', 'grades.csv', 'attempts.csv']
+
+/** Asserts that the learners' pages in `report` have each section that `original` saved. */
+function expectSections(report: string, original: string, count: number) {
+  const graded = listAttemptFiles(original)
+    .map((file) => readJson(file).attempt)
+    .filter(({ outcome }) => outcome.kind === 'graded')
+  expect(graded).toHaveLength(count)
+  const normalize = (html: string) => html.replace('"failure":[],', '')
+  for (const { learner, outcome } of graded)
+    expect(normalize(readText(report, `${learner.slice('name:'.length)}.html`))).toContain(
+      normalize(outcome.section),
+    )
+}
+
+describe.each(['1.0.0', '3.2.2', '3.2.3'])('a report from %s', (release) => {
+  const original = join(stored, release, 'report')
+
+  it('takes a new week, and keeps every grade, attempt, page and seed', async () => {
+    const cwd = copyRelease(release, { 'week2/hw1-ada/1.2.ts': passing })
+    const report = join(cwd, 'report')
+    await runClass(cwd, 'week2 --task 1.2 --seed 9 --report report')
+    expect(readCsv(report, 'gradebook.csv')).toMatchObject(readCsv(original, 'gradebook.csv'))
+    for (const table of ['grades.csv', 'attempts.csv'])
+      expect(readCsv(report, table).filter(({ task }) => task !== '1.2')).toEqual(readCsv(original, table))
+    expect(readCsv(report, 'attempts.csv').filter(({ task }) => task === '1.2')).toMatchObject([
+      { learner: 'ada', folder: 'week2', seed: '9', counts: 'yes' },
+    ])
+    expect(readTree(join(report, 'graded'))).toEqual(
+      expect.arrayContaining(readTree(join(original, 'graded'))),
+    )
+    expectSections(report, original, 3)
+    expect(readJson(report, 'class.json').tasks.slice(0, 2)).toEqual(readJson(original, 'class.json').tasks)
+    await expectUsageError('class week2 --task 0.1 --report report', 'seed-required', cwd)
+  })
+
+  it("takes its own release's shard", async () => {
+    const cwd = copyRelease(release)
+    await runClass(cwd, 'merge shard --report report')
+    for (const table of tables) expect(readText(cwd, 'report', table)).toBe(readText(original, table))
+    expectSections(join(cwd, 'report'), original, 3)
+    expect(readTree(join(cwd, 'shard'))).toEqual(readTree(join(stored, release, 'shard')))
+  })
+
+  it('has a shard that merges into a new report, with whole attempts', async () => {
+    const cwd = copyRelease(release)
+    await runClass(cwd, 'merge shard --report all')
+    const readAttempts = (folder: string) =>
+      listAttemptFiles(join(cwd, folder)).map((file) => ({ name: basename(file), ...readJson(file).attempt }))
+    const before = readAttempts('shard').map(({ sectionFormat: _, ...attempt }) => attempt)
+    expect(readAttempts('all')).toMatchObject(before)
+    expect(readCsv(cwd, 'all/gradebook.csv').map((row) => row['Final Points'])).toEqual(['10', '0'])
+    expectSections(join(cwd, 'all'), join(cwd, 'shard'), 2)
+  })
+})
+
+it('keeps the practice-seed pass that 1.0.0 counted over a failure from another folder', async () => {
+  // 1.0.0 graded one program from `in` with the default seed, and from `late` with seed 7.
+  const cwd = copyRelease('1.0.0', { 'late/bob/0.1.ts': '' })
+  await runClass(cwd, 'late --task 0.1 --seed 7 --report two-seeds')
+  for (const table of tables)
+    expect(readCsv(cwd, 'two-seeds', table)).toEqual(
+      expect.arrayContaining(readCsv(stored, '1.0.0/two-seeds', table)),
+    )
+})
+
+describe('a newer format', () => {
+  const findManifest = (folder: string) => join(folder, 'class.json')
+  const findAttempt = (folder: string) => listAttemptFiles(folder, 'bob')[0] as string
+  const week = 'class week2 --task 0.1 --seed 7 --report report'
+  const merge = 'class merge shard --report report'
+
+  it.each([
+    { name: 'the manifest', folder: 'report', find: findManifest, args: week },
+    { name: 'an attempt', folder: 'report', find: findAttempt, args: week },
+    { name: 'the manifest of a merged report', folder: 'report', find: findManifest, args: merge },
+    { name: 'an attempt of a merged report', folder: 'report', find: findAttempt, args: merge },
+    { name: 'the manifest of a shard', folder: 'shard', find: findManifest, args: merge },
+    { name: 'an attempt of a shard', folder: 'shard', find: findAttempt, args: merge },
+  ])('in $name is rejected, and nothing changes', async ({ folder, find, args }) => {
+    const cwd = copyRelease('3.2.3', { 'week2/ada/0.1.ts': passing })
+    const file = find(join(cwd, folder))
+    writeFileSync(file, JSON.stringify({ format: 'gossip-workbench-class/10' }))
+    const readAll = () => ({ names: readdirSync(cwd, { recursive: true }), files: readTree(cwd) })
+    const before = readAll()
+    const { code, stderr } = await runWorkbench(args, { cwd })
+    expect(code).toBe(2)
+    expect(stderr).toContain(`${basename(file)}: a newer release of the workbench wrote it`)
+    expect(readAll()).toEqual(before)
+  })
+})
