@@ -12,6 +12,8 @@ import {
   createTaskPlan,
   preparePlanForPlayground,
 } from '../../../../lib/playground/play/setup.ts'
+import { upgradeAttack } from '../../../../lib/playground/play/upgrade-attack.ts'
+import { upgradePlan } from '../../../../lib/playground/play/upgrade-plan.ts'
 import { paintPlain } from '../../../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../../../lib/render/format/symbols.ts'
 import { listCaptions } from '../../../../lib/render/pictures/history/captions.ts'
@@ -87,7 +89,8 @@ describe('a key that the user chose', async () => {
     ['playground', 'agree'],
     ['graded', 'unobserved'],
   ])("in a saved %s plan that doesn't list it gives %s", async (scenario, kind) => {
-    const { agreement } = await openStore('4.3', lww, preparePlanForPlayground({ ...saved, scenario }))
+    const plan = preparePlanForPlayground(upgradePlan('4.3', { ...saved, scenario }))
+    const { agreement } = await openStore('4.3', lww, plan)
     expect(agreement().kind).toBe(kind)
   })
 
@@ -107,7 +110,7 @@ it('observes every key that a challenge offers, and accepts an attack without an
     const { epochMs: _, ...plan } = createChallengePlan(grader, challenge)
     const requests = challenge.requests.map((request) => completeRequest(grader, plan, 'n1', request))
     expect(requests.flatMap((body) => listUnreadKeys(body, plan))).toEqual([])
-    expect(findBrokenRule(grader, challenge, plan)).toBeUndefined()
+    expect(findBrokenRule(grader, challenge, upgradeAttack('', plan))).toBeUndefined()
   }
 })
 
