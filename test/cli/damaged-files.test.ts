@@ -22,6 +22,7 @@ function createJournal(content: string | Buffer) {
 it.each([
   ['byte order marks', `\uFEFF${entry}\uFEFF${second}`, 2, undefined],
   ['an entry from a newer version', `${entry}{"kind":"badge"}\n`, 1, undefined],
+  ['carriage returns', `${entry}${second}`.replaceAll('\n', '\r'), 2, undefined],
   ['no bytes', '', 0, { kind: 'erased' }],
   ['only zeros', '\0'.repeat(99), 0, { kind: 'erased' }],
   ['zeros before an entry', `${entry}\0\0\0${second}`, 2, { kind: 'invalid-lines', lines: [2] }],

@@ -55,19 +55,17 @@ function isAvailable(folder: string, track: Track): boolean {
 /** Returns the folder for a new workspace. Throws a UserError if there is none. */
 export function chooseNewFolder(origin: Origin, track: Track): string {
   const link = getLinkPath(origin)
-  if (origin.kind === 'folder')
-    return isFolder(link)
-      ? requireAvailable(link, track, 'Rename it, or run `npx workbench start` in another folder.')
-      : link
-  const places = listPlaces(origin)
   const linked = isLink(link) ? resolve(origin.folder, readlinkSync(link)) : undefined
-  const previous = readRecordedPlace(origin.folder) ?? linked
+  if (origin.kind === 'folder' && (linked === undefined || isFolder(link)))
+    return requireAvailable(link, track, 'Rename it, or run `npx workbench start` in another folder.')
+  const places = origin.kind === 'clone' ? listPlaces(origin) : []
+  const previous = (origin.kind === 'clone' ? readRecordedPlace(origin.folder) : undefined) ?? linked
   if (previous !== undefined && !places.includes(previous)) {
     if (isFolder(previous) && isAvailable(previous, track)) return previous
     // It may only be on a drive that isn't mounted.
     throw new UserError(
       'workspace-gone',
-      `Your workspace ${previous} is missing. Restore it, or choose a folder with \`npx workbench start --workspace <folder>\`.`,
+      `Your workspace ${previous} is missing. Restore it, or start a new one with \`npx workbench start --workspace <folder>\`.`,
     )
   }
   // A clone that starts over keeps its place, and doesn't take another clone's workspace.
@@ -89,8 +87,7 @@ export function checkChosenFolder(path: string, track: Track): string {
   const existing = listAncestors(path).find((ancestor) => existsSync(ancestor)) ?? path
   const folder = join(resolveLinks(existing), relative(existing, path))
   const origin = findOrigin(folder)
-  const unsafe =
-    origin.kind === 'clone' && !isMountPoint(origin.folder) ? origin.folder : findPackagesFolder(folder)
+  const unsafe = origin.kind === 'clone' ? origin.folder : findPackagesFolder(folder)
   if (unsafe !== undefined)
     throw new UserError(
       'unsafe-folder',

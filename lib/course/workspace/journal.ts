@@ -131,7 +131,6 @@ export function readLog(path: string): Log {
   // A crash can leave a block of zeros in place of a line break, with an intact entry on either side.
   for (const record of decodeLines(bytes).flatMap((line) => line.split(/\0+/))) {
     const entry = parseEntry(parseFields(record, path))
-    // Git may have added a carriage return.
     if (entry) log.set(record.trim(), entry)
   }
   lastReads.set(path, { bytes, log })
@@ -178,7 +177,11 @@ function isDamaged(line: string, path: string): boolean {
  * UTF-8. Entries are ASCII, apart from a program's name, so dropping UTF-16's lone zero bytes decodes both parts.
  */
 function decodeLines(bytes: Buffer): string[] {
-  if (detectEncoding(bytes) === 'utf-8') return bytes.toString().replaceAll('\uFEFF', '').split('\n')
+  if (detectEncoding(bytes) === 'utf-8')
+    return bytes
+      .toString()
+      .replaceAll('\uFEFF', '')
+      .split(/\r\n?|\n/)
   const text = bytes.toString('latin1').replace(/^[\xfe\xff]{2}/, '')
   return text.replace(/(?<!\0)\0(?!\0)/g, '').split('\n')
 }

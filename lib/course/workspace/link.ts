@@ -30,7 +30,7 @@ export function inspectLink(workspace: Workspace, installation: string): 'linked
 export function linkWorkspace(workspace: Workspace, installation: string): void {
   if (hasOwnCopy(workspace)) return
   try {
-    const repairs = [...planRepairs(workspace, installation), ...planVitest(workspace, installation)]
+    const repairs = [...planRepairs(workspace, installation), ...planTools(workspace, installation)]
     if (repairs.length > 0) rejectSharedFolders(workspace)
     for (const repair of repairs) repair()
   } catch (error) {
@@ -105,11 +105,13 @@ function planRepairs(workspace: Workspace, installation: string): LinkRepair[] {
   ]
 }
 
-/** Lets `npx vitest` run the installation's copy, if it has one, until the learner installs their own. */
-function planVitest({ folder }: Workspace, installation: string): LinkRepair[] {
-  const path = join(resolveLinks(folder), 'node_modules', '.bin', 'vitest')
-  const target = join(installation, 'node_modules', '.bin', 'vitest')
-  return isWindows || existsSync(path) || !existsSync(target) ? [] : planSymlink(path, target)
+/** Lets npx run the installation's vitest and tsc, if it has them, until the learner installs their own. */
+function planTools({ folder }: Workspace, installation: string): LinkRepair[] {
+  return ['vitest', 'tsc'].flatMap((name) => {
+    const path = join(resolveLinks(folder), 'node_modules', '.bin', name)
+    const target = join(installation, 'node_modules', '.bin', name)
+    return isWindows || existsSync(path) || !existsSync(target) ? [] : planSymlink(path, target)
+  })
 }
 
 /** pnpm installs a copy of the package, with shell scripts as its commands. We replace them only if they're outdated. */

@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
-import { isMountPoint } from './choose-folder.ts'
 import { findPackagesFolder, getLinkPath, listPlaces, type Origin } from './clone.ts'
 import { recordPlace } from './clone-link.ts'
 import { withDiskErrors } from './disk-error.ts'
@@ -21,9 +20,6 @@ export function relocateWorkspaces(
   const found = new Set(origin.kind === 'clone' ? listWorkspacesIn(origin.folder) : [])
   const currentFolder = current && resolveLinks(current.folder)
   if (currentFolder && findPackagesFolder(currentFolder)) found.add(currentFolder)
-  // The learner chose this folder, now or earlier. Only a mounted clone may hold such a folder.
-  if (chosen !== undefined) found.delete(chosen)
-  else if (own !== getLinkPath(origin) && isMountPoint(origin.folder)) found.delete(own)
   const outcomes = origin.kind === 'clone' && found.delete(own) ? [moveOwnWorkspace(own, origin, chosen)] : []
   for (const folder of found) {
     if (origin.kind === 'clone' && mayBeTracked(origin, folder)) continue

@@ -123,6 +123,13 @@ describe('start --workspace', () => {
     expect(realpathSync(join(home, 'gossip-workspace'))).toBe(join(home, 'course'))
   })
 
+  it('names a chosen workspace that is missing, outside a clone', async () => {
+    const { root, home, run } = createMachine()
+    await run(['start', '--workspace', '../work'], home)
+    rmSync(join(root, 'work'), { recursive: true })
+    expect((await run(['start'], home)).stderr).toContain(`${join(root, 'work')} is missing`)
+  })
+
   it("doesn't replace a chosen workspace that is missing", async () => {
     const { root, beside, run } = createMachine()
     const drive = join(root, 'drive')

@@ -60,8 +60,7 @@ export function openWorkspace(
     if (updated.length > 0) notify(`Updated ${pluralize(updated.length, 'stub')} that you haven't edited.`)
   } else if (origin.kind === 'clone' && chosen === undefined && isMountPoint(origin.folder))
     notify(
-      'The clone is on a separate disk. If it is all that outlives this container, ' +
-        'run `npx workbench start --workspace work` in it.',
+      'The clone is on a separate disk. In a container, keep your work on a volume: `npx workbench start --workspace <folder>`.',
     )
   const own = chosen ?? findOwnWorkspace(origin)?.folder ?? folder
   const needsLink = origin.kind === 'clone' || (chosen !== undefined && findWorkspace(cwd) === undefined)
@@ -69,7 +68,9 @@ export function openWorkspace(
 
   // Paths are shortest through the link.
   const linked = locateWorkspace(cwd)
-  return linked && resolveLinks(linked.folder) === resolveLinks(folder) ? linked : workspace
+  if (linked && resolveLinks(linked.folder) === resolveLinks(folder)) return linked
+  if (chosen !== undefined) notify(`To use this workspace again, run commands in ${chosen}`)
+  return workspace
 }
 
 /** Returns the new place of the `current` workspace, if it moved. */
