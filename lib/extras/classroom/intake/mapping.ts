@@ -1,9 +1,6 @@
-import { readFileSync, statSync } from 'node:fs'
-import papaparse from 'papaparse'
-import { decodeText } from '../../../common/decode-text.ts'
 import { UserError } from '../../../common/user-error.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { withDiskErrors } from '../../../course/workspace/disk-error.ts'
+import { readCsv } from './csv.ts'
 import { formatFileName } from './export-names.ts'
 
 /** A row of the `--map` file. `file` is relative to the class folder. */
@@ -26,9 +23,5 @@ export function readMapping(file: string, requireTask: (name: string) => Task): 
 
 /** Cells are encoded like file names, so they're safe to print. Throws a UserError if the file is missing. */
 export function readCsvRows(file: string): string[][] {
-  if (!statSync(file, { throwIfNoEntry: false })?.isFile())
-    throw new UserError('no-file', `There is no file ${file}.`)
-  const text = withDiskErrors(file, () => decodeText(readFileSync(file)))
-  const { data } = papaparse.parse<string[]>(text, { skipEmptyLines: 'greedy' })
-  return data.map((row) => row.map((cell) => formatFileName(Buffer.from(cell.trim()))))
+  return readCsv(file).map(({ cells }) => cells.map((cell) => formatFileName(Buffer.from(cell))))
 }
