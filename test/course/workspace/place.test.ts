@@ -128,6 +128,7 @@ describe('start --workspace', () => {
     await run(['start', '--workspace', '../work'], home)
     rmSync(join(root, 'work'), { recursive: true })
     expect((await run(['start'], home)).stderr).toContain(`${join(root, 'work')} is missing`)
+    expect((await run(['doctor'], home)).stdout).toMatch(/not ok +Your workspace/)
   })
 
   it("doesn't replace a chosen workspace that is missing", async () => {

@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { UserError } from '../../../common/user-error.ts'
+import { catchUserError, UserError } from '../../../common/user-error.ts'
 import { adviseRestore } from '../../../course/installation/advice.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { solutionFile } from '../../../course/track/solutions.ts'
-import { locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
+import { chooseNewFolder, locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
+import { findOrigin } from '../../../course/workspace/clone.ts'
 import { findEditor, noEditorMessage } from '../../../course/workspace/editor.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import {
@@ -134,7 +135,11 @@ export function checkLink(cwd: string): HealthStatus | undefined {
 
 function checkMissingWorkspace(cwd: string): HealthStatus {
   const workspace = locateStatelessWorkspace(cwd, loadTrack())
-  if (workspace === undefined) return { kind: 'note', text: noWorkspaceMessage }
+  if (workspace === undefined) {
+    const error = catchUserError(() => chooseNewFolder(findOrigin(cwd), loadTrack()))
+    if (error?.code === 'workspace-gone') return { kind: 'error', text: error.message }
+    return { kind: 'note', text: noWorkspaceMessage }
+  }
   return {
     kind: 'error',
     text:
