@@ -5,6 +5,7 @@ import { formatList } from '../../common/format.ts'
 import { UserError } from '../../common/user-error.ts'
 import { extendManifest, joinTasks } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
+import { keepEdits } from './keep-edits.ts'
 import type { ClassAttempt, ClassManifest } from './records/records.ts'
 import { formatShard } from './records/shard.ts'
 import { getAttemptName, getAttemptsFolder, manifestFile, type ReportFolder } from './report-folder.ts'
@@ -42,6 +43,7 @@ export async function mergeShards(
   )
   // The first pass only verifies.
   for await (const _ of readShards(shards, signal));
+  keepEdits(target)
   target.begin(manifest)
   for await (const attempt of readShards(shards, signal)) {
     const { source, tasks } = first.shard

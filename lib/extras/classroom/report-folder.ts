@@ -5,7 +5,9 @@ import { chunk } from 'es-toolkit/array'
 import { UserError } from '../../common/user-error.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { ensureFolder } from '../../course/workspace/paths.ts'
+import { gradebookFile } from './gradebook/columns.ts'
 import { type AttemptHistory, withholdZero } from './gradebook/policy.ts'
+import { TypedCells, typedCellsSchema } from './gradebook/typed-cells.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
 import { readBounded } from './isolation/files.ts'
 import { hasSameContents } from './records/attempt-files.ts'
@@ -23,7 +25,8 @@ import { upgradeReportFile } from './upgrade-report.ts'
 export const manifestFile = 'class.json'
 /** Starts the names of the lock and of unfinished files. */
 export const transientPrefix = '.workbench-'
-const summaryFiles = ['index.html', 'gradebook.csv', 'grades.csv', 'attempts.csv', 'skipped.csv', 'junit.xml']
+const typedCellsFile = 'typed-grades.json'
+const summaryFiles = ['index.html', gradebookFile, 'grades.csv', 'attempts.csv', 'skipped.csv', 'junit.xml']
 const maxJsonBytes = 256 * 2 ** 20
 
 /** A browser takes too long to lay out a results table with many more rows than this. */
@@ -157,6 +160,23 @@ export class ReportFolder {
     const file = this.startFile(join(getAttemptsFolder(learner), name), addChecksum(json))
     withDiskErrors(this.path, () => ensureFolder(join(this.path, getAttemptsFolder(learner))))
     file.commit()
+  }
+
+  /** Throws a UserError if the file is damaged, because going on would erase the teacher's grades. */
+  readTypedCells(): TypedCells {
+    const path = join(this.path, typedCellsFile)
+    if (!existsSync(path)) return new TypedCells([])
+    const saved = typedCellsSchema.safeParse(this.#load(typedCellsFile)?.data).data
+    if (saved) return new TypedCells(saved.cells)
+    throw new UserError(
+      'damaged-typed-grades',
+      `${path} is damaged. Delete it, and run the command again to read your typed grades from ${gradebookFile}.`,
+    )
+  }
+
+  saveTypedCells({ all: cells }: TypedCells): void {
+    if (cells.length === 0 && !existsSync(join(this.path, typedCellsFile))) return
+    this.write(typedCellsFile, JSON.stringify({ format: reportFormat, cells }))
   }
 
   /** Returns undefined unless the file holds JSON. Throws a UserError if its format is newer than ours. */

@@ -3,8 +3,10 @@ import { UserError } from '../../../common/user-error.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { ClassLearner } from '../intake/learners.ts'
 import type { ClassManifest, ClassRecord, ClassTask } from '../records/records.ts'
+import { getRowKey, type RowStamp } from './columns.ts'
 import { type Standing, toStanding } from './overview.ts'
 import { classifyStanding } from './totals.ts'
+import type { TypedCell, TypedCells } from './typed-cells.ts'
 
 /** The points for passing each task, by task number. */
 export type TaskPoints = Map<string, number>
@@ -17,6 +19,10 @@ export type GradebookRow = {
   total: number | undefined
   /** The tasks for which a late attempt counts. */
   lateTasks: string[]
+  /** The grades that the teacher typed, by task number. They're already in `points`. */
+  typedGrades: Map<string, TypedCell>
+  /** The teacher's other cells, by heading. */
+  typedTexts: Map<string, string>
 }
 
 export const defaultPoints = 1
@@ -53,13 +59,31 @@ export function buildGradebookRow(
   learner: ClassLearner,
   tasks: ClassTask[],
   records: ClassRecord[],
+  typed: TypedCells,
 ): GradebookRow {
-  const points = records.map((record, index) =>
-    awardPoints(toStanding(record), tasks[index]?.points ?? defaultPoints),
+  const cells = typed.list(learner)
+  const typedGrades = new Map(cells.filter(({ kind }) => kind === 'grade').map((cell) => [cell.column, cell]))
+  const typedTexts = new Map(
+    cells.filter(({ kind }) => kind === 'text').map((cell) => [cell.column, cell.value]),
   )
+  const points = records.map((record, index) => {
+    const value = typedGrades.get(record.task)?.value
+    if (value === undefined) return awardPoints(toStanding(record), tasks[index]?.points ?? defaultPoints)
+    return /\d/.test(value) ? Number(value) : undefined
+  })
   const isComplete = points.every((amount) => amount !== undefined)
   const lateTasks = records.filter(({ isLate }) => isLate).map(({ task }) => task)
-  return { learner, points, total: isComplete ? Number(sum(points).toFixed(2)) : undefined, lateTasks }
+  const total = isComplete ? Number(sum(points).toFixed(2)) : undefined
+  return { learner, points, total, lateTasks, typedGrades, typedTexts }
+}
+
+export function stampRow({ learner, points, typedGrades }: GradebookRow, tasks: ClassTask[]): RowStamp {
+  const grades: RowStamp['grades'] = new Map()
+  for (const [index, { task }] of tasks.entries()) {
+    const value = typedGrades.get(task)?.value ?? String(points[index] ?? '')
+    grades.set(task, { value, isTyped: typedGrades.has(task) })
+  }
+  return { key: getRowKey(learner.ids[0] ?? ''), grades }
 }
 
 /** Returns undefined if the submission has no grade. */

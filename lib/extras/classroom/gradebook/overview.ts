@@ -5,6 +5,7 @@ import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { ClassManifest, ClassOutcome, ClassRecord } from '../records/records.ts'
 import type { Shard } from '../records/shard.ts'
 import { type SkippedFile, skipReasons } from '../records/skipped.ts'
+import type { TypedGrade } from './typed-grades.ts'
 
 /** Each learner's results, the most common mistakes, and where learners are stuck. */
 export type ClassOverview = {
@@ -17,6 +18,7 @@ export type ClassOverview = {
   matches: { task: string; file: string; isShort: boolean; learners: string[] }[]
   /** The learners who have a grade that counts and came from the practice seed. */
   practiceSeedLearners: string[]
+  typedGrades: TypedGrade[]
   skipped: SkippedFile[]
   isolation: ClassManifest['isolation']
   /** Set if the overview covers only part of the class. */
@@ -64,6 +66,7 @@ export function toStanding(record: ClassRecord): Standing {
 export function summarizeClass(
   records: RecordSummary[],
   manifest: ClassManifest,
+  typedGrades: TypedGrade[],
   describeVerdict: (report: ReportSummary) => string,
 ): ClassOverview {
   const tasks = new Map(records.map(({ task, title }) => [task, { task, title }]))
@@ -89,6 +92,7 @@ export function summarizeClass(
     stuck: sortBySize(stuck),
     matches: groupMatches(sorted),
     practiceSeedLearners: [...new Set(practiced.map(({ learner }) => learner))],
+    typedGrades,
     skipped: listSkipped(records, manifest),
     isolation: records.some(({ isolation }) => isolation === 'processes') ? 'processes' : manifest.isolation,
     shard: manifest.shard,

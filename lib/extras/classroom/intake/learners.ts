@@ -4,7 +4,10 @@ import { UserError } from '../../../common/user-error.ts'
 import type { ClassEntry, ClassManifest } from '../records/records.ts'
 
 /** A row of the gradebook. `name` is unique in the report, but is only a label: it changes when a namesake arrives. */
-export type ClassLearner = Pick<ClassEntry, 'name' | 'account'> & { entries: [ClassEntry, ...ClassEntry[]] }
+export type ClassLearner = Pick<ClassEntry, 'name' | 'account'> & {
+  ids: string[]
+  entries: [ClassEntry, ...ClassEntry[]]
+}
 
 /** Sorted by name. The result doesn't depend on the order of the manifest's entries. */
 export function listLearners(manifest: ClassManifest): ClassLearner[] {
@@ -46,7 +49,12 @@ function groupEntries({ entries, emails, assignments = [] }: ClassManifest): Cla
   const identify = (entry: ClassEntry) =>
     hasPlainName(entry) ? `name:${entry.name}` : (emails[entry.id] ?? entry.id)
   return [...groupBy(sorted, identify).values()]
-    .map((entries) => ({ name: entries[0].name, account: entries[0].account, entries }))
+    .map((entries) => ({
+      name: entries[0].name,
+      account: entries[0].account,
+      ids: [...new Set(entries.map(({ id }) => id))].sort(),
+      entries,
+    }))
     .reverse()
 }
 

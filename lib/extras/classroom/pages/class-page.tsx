@@ -8,13 +8,16 @@ import { formatShard } from '../records/shard.ts'
 import {
   copyDetectionNote,
   describeMatch,
+  describeTypedGrade,
   isolationText,
   matchesNote,
   matchesTitle,
   mistakesTitle,
   stuckTitle,
+  typedGradesTitle,
 } from '../text/class-wording.ts'
 import { LearnerGroups } from './learner-groups.tsx'
+import { LearnerLink } from './learner-link.tsx'
 import { ResultsTable } from './results-table.tsx'
 import { classStyles } from './styles.ts'
 
@@ -44,7 +47,16 @@ export function renderResultsPage(
   return renderPage('Class results', [html], { styles: classStyles, script: sortScript })
 }
 
-function ClassPage({ tasks, learners, mistakes, stuck, matches, skipped, isolation }: ClassOverview) {
+function ClassPage({
+  tasks,
+  learners,
+  mistakes,
+  stuck,
+  matches,
+  skipped,
+  isolation,
+  typedGrades,
+}: ClassOverview) {
   const { passed, failed, missing, ungraded } = countStandings(learners.flatMap(({ standings }) => standings))
   return (
     <>
@@ -67,6 +79,7 @@ function ClassPage({ tasks, learners, mistakes, stuck, matches, skipped, isolati
         {skipped.length > 0 && <a href="skipped.csv">{pluralize(skipped.length, 'skipped file')}</a>}
       </nav>
       <div className="findings">
+        <TypedGrades typedGrades={typedGrades} />
         <LearnerGroups id="mistakes" heading={mistakesTitle} groups={mistakes} tasks={tasks} />
         <LearnerGroups
           id="stuck"
@@ -86,6 +99,26 @@ function ClassPage({ tasks, learners, mistakes, stuck, matches, skipped, isolati
       {/* Last, because a keyboard user would have to tab through every cell to get past it. */}
       <ResultsTable tasks={tasks} learners={learners} />
     </>
+  )
+}
+
+function TypedGrades({ typedGrades }: Pick<ClassOverview, 'typedGrades'>) {
+  if (typedGrades.length === 0) return null
+  return (
+    <section id="typed" className="card">
+      <h2>{typedGradesTitle}</h2>
+      <p className="muted small">
+        These count in the gradebook. The results below are those of the programs.
+      </p>
+      <ul>
+        {typedGrades.map((grade) => (
+          <li key={`${grade.task} ${grade.learner}`}>
+            <LearnerLink learner={grade.learner} task={grade.task} />, {grade.task}:{' '}
+            {describeTypedGrade(grade)}
+          </li>
+        ))}
+      </ul>
+    </section>
   )
 }
 

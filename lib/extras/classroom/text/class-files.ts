@@ -2,7 +2,8 @@ import papaparse from 'papaparse'
 import { withDefaultLauncher } from '../../../course/launcher.ts'
 import { sanitize, truncate } from '../../../render/format/text.ts'
 import { buildJunitSuite, type JunitSuite } from '../../../render/reporters/junit.ts'
-import type { GradebookRow } from '../gradebook/gradebook.ts'
+import { formatLateTasks, formatStamp, getTaskHeading, headings } from '../gradebook/columns.ts'
+import { type GradebookRow, stampRow } from '../gradebook/gradebook.ts'
 import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts'
 import type { SkippedFile } from '../records/skipped.ts'
 import { describeMatch, skipReasonText } from './class-wording.ts'
@@ -10,7 +11,10 @@ import { describeMatch, skipReasonText } from './class-wording.ts'
 /** An error can quote any amount of a learner's text. */
 const maxNoteLength = 1000
 
-export const gradesCsvHeader = 'learner,task,verdict,stars,failed,mistakes,note,match,match_percent\n'
+/** Without this, Excel reads a CSV file in a legacy encoding, and garbles accents. */
+export const byteOrderMark = '\uFEFF'
+
+export const gradesCsvHeader = `${byteOrderMark}learner,task,verdict,stars,failed,mistakes,note,match,match_percent\n`
 
 /** One row for each learner and task. */
 export function renderGradesRows(records: ClassRecord[]): string {
@@ -34,7 +38,7 @@ export function renderGradesRows(records: ClassRecord[]): string {
   return renderCsv(rows)
 }
 
-export const attemptsCsvHeader = 'learner,task,folder,seed,late,verdict,counts\n'
+export const attemptsCsvHeader = `${byteOrderMark}learner,task,folder,seed,late,verdict,counts\n`
 
 /** One row for each of a learner's attempts. `results` are the ones that count. */
 export function renderAttemptsRows(
@@ -58,36 +62,34 @@ export function renderAttemptsRows(
   return rows.length === 0 ? '' : renderCsv(rows)
 }
 
-/** One row for each learner. Canvas requires the first three columns, and ignores one named "Final Points". */
+/** One row for each learner. The teacher's own columns come after the grades. */
 export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]): string {
-  const taskNames = tasks.map(({ task, title }) => `${task} ${title}`)
-  const rows = gradebook.map(({ learner, points, total, lateTasks }) => [
-    learner.name,
-    learner.account?.id ?? '',
-    '',
-    ...[...points, total].map((amount) => String(amount ?? '')),
-    formatLateFlag(learner, lateTasks),
-    lateTasks.join(' '),
-  ])
-  return renderCsv([
-    ['Student', 'ID', 'Section', ...taskNames, 'Final Points', 'Late', 'Late Tasks'],
-    ...rows,
-  ])
-}
-
-function formatLateFlag({ account }: GradebookRow['learner'], lateTasks: string[]): string {
-  if (lateTasks.length > 0) return 'yes'
-  // Other exports don't say whether a submission was on time.
-  return account?.platform === 'canvas' ? 'no' : ''
+  const { name, id, section, total, late, stamp } = headings
+  const own = gradebook.flatMap(({ typedTexts }) => [...typedTexts.keys()])
+  const columns = [...new Set([name, id, section, ...tasks.map(getTaskHeading), total, late, ...own, stamp])]
+  const rows = gradebook.map((row) => {
+    const rowStamp = stampRow(row, tasks)
+    const cells = new Map([
+      [name, row.learner.name],
+      [id, row.learner.account?.id],
+      ...tasks.map((task) => [getTaskHeading(task), rowStamp.grades.get(task.task)?.value] as const),
+      [total, row.total?.toString()],
+      [late, formatLateTasks(row.lateTasks)],
+      ...row.typedTexts,
+      [stamp, formatStamp(rowStamp)],
+    ])
+    return columns.map((column) => cells.get(column) ?? '')
+  })
+  return byteOrderMark + renderCsv([columns, ...rows])
 }
 
 export function renderSkippedCsv(files: SkippedFile[]): string {
   const rows = files.map(({ learner = '', path, reason }) => [learner, path, reason, skipReasonText[reason]])
-  return renderCsv([['learner', 'file', 'reason', 'note'], ...rows])
+  return byteOrderMark + renderCsv([['learner', 'file', 'reason', 'note'], ...rows])
 }
 
 /** Cells hold learners' text, so each becomes one line with no terminal escapes, formulas or workflow commands. */
-function renderCsv(rows: string[][]): string {
+export function renderCsv(rows: string[][]): string {
   const escapeCell = (cell: string) =>
     sanitize(cell)
       .replaceAll('\n', ' ')

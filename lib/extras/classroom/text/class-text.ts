@@ -7,6 +7,7 @@ import { maxLearnersPerPage } from '../report-folder.ts'
 import {
   copyDetectionNote,
   describeMatch,
+  describeTypedGrade,
   getStandingBadge,
   isolationText,
   matchesNote,
@@ -14,11 +15,22 @@ import {
   mistakesTitle,
   skipReasonText,
   stuckTitle,
+  typedGradesTitle,
 } from './class-wording.ts'
 
 /** The teacher's overview: a progress grid, common mistakes, and where learners are stuck. */
 export function renderClassOverview(
-  { tasks, learners, mistakes, stuck, matches, skipped, isolation, practiceSeedLearners }: ClassOverview,
+  {
+    tasks,
+    learners,
+    mistakes,
+    stuck,
+    matches,
+    skipped,
+    isolation,
+    practiceSeedLearners,
+    typedGrades,
+  }: ClassOverview,
   style: RenderOptions,
 ): string[] {
   const { paint, width, symbols } = style
@@ -47,7 +59,8 @@ export function renderClassOverview(
       : [paint('strong', row('', headings)), ...grid]),
     '',
     ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),
-    ...renderSection('Not graded', renderUngraded(learners, width)),
+    ...renderSection(typedGradesTitle, renderTypedGrades(typedGrades, width)),
+    ...renderSection('Not graded', renderUngraded(learners, typedGrades, width)),
     ...renderSection('Skipped files', renderSkipped(skipped, width)),
     ...renderSection(
       mistakesTitle,
@@ -93,12 +106,25 @@ function renderTaskTotals(
   return wrapIndented(`${padEnd(task, columnWidth)} `, `${title}: ${counts.join(', ')}`, width)
 }
 
+/** A grade that a later attempt disagrees with is always listed. */
+function renderTypedGrades(grades: ClassOverview['typedGrades'], width: number): string[] {
+  const shown = grades.filter(({ later }, index) => later || index < maxUngradedShown)
+  const lines = shown.map((grade) => `${grade.learner}, ${grade.task}: ${describeTypedGrade(grade)}`)
+  if (shown.length < grades.length) lines.push(`See index.html for all ${grades.length}.`)
+  return lines.flatMap((line) => wrapIndented('  ', sanitize(line), width))
+}
+
 /** One unreadable file can affect all of a learner's tasks, so tasks with the same reason share an entry. */
-function renderUngraded(learners: ClassOverview['learners'], width: number): string[] {
+function renderUngraded(
+  learners: ClassOverview['learners'],
+  typedGrades: ClassOverview['typedGrades'],
+  width: number,
+): string[] {
+  const decided = new Set(typedGrades.map(({ learner, task }) => `${task} ${learner}`))
   const entries = learners.flatMap(({ learner, standings }) => {
     const ungraded = standings
       .filter((standing) => standing.kind !== 'graded')
-      .filter(({ kind }) => kind !== 'missing')
+      .filter(({ kind, task }) => kind !== 'missing' && !decided.has(`${task} ${learner}`))
     return [...groupBy(ungraded, ({ why }) => why)].map(([why, group]) => ({
       learner,
       why,

@@ -3,6 +3,7 @@ import type { Symbols } from '../../../render/format/symbols.ts'
 import { formatVerdictLabel, getVerdictBadge } from '../../../render/wording/verdict-wording.ts'
 import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { ClassOverview, Standing } from '../gradebook/overview.ts'
+import type { TypedGrade } from '../gradebook/typed-grades.ts'
 import type { NamingScheme } from '../intake/export-names.ts'
 import type { SkipReason } from '../records/skipped.ts'
 
@@ -27,6 +28,20 @@ export function getStandingBadge(
     case 'broke':
       return { glyph: '?', label: 'not graded', tone: 'warn' }
   }
+}
+
+export const typedGradesTitle = 'Grades set by hand'
+
+/** `value` is a cell of the gradebook. */
+export function formatGrade(value: string): string {
+  if (value === '') return 'no grade'
+  return value === 'EX' ? 'excused' : `${value} ${value === '1' ? 'point' : 'points'}`
+}
+
+export function describeTypedGrade({ value, later }: TypedGrade): string {
+  const dissent =
+    later && `, but a later attempt in ${later.source} earns ${formatGrade(String(later.points))}`
+  return formatGrade(value) + (dissent ?? '')
 }
 
 export const mistakesTitle = 'Most common mistakes'

@@ -57,7 +57,9 @@ it('keeps a program on time if notes arrive late', async () => {
   await gradeEcho(cwd)
   addFiles(cwd, { 'in/ada_LATE_11_2_notes.txt': '' })
   await gradeEcho(cwd)
-  expect(readCsv(cwd, 'out/gradebook.csv')).toMatchObject([{ 'Final Points': '1', Late: 'no' }])
+  expect(readCsv(cwd, 'out/gradebook.csv')).toMatchObject([
+    { 'Final Points': '1', 'Late Work in Final Points': '' },
+  ])
 })
 
 it("ignores the names in a worker's reply that weren't submitted", () => {

@@ -138,9 +138,10 @@ function checkGradebook(model: Model, { cwd, platform }: Real): void {
       list.some((other) => other.id === id && other.program === 'pass' && other.folder === folder)
     if (platform !== 'canvas' || all.some((other) => other.id === id && other.program === 'misplaced'))
       continue
-    if (hasPass(model.reported, 'on-time')) expect(rows[index]?.['Late Tasks']).not.toContain('0.1')
+    if (hasPass(model.reported, 'on-time'))
+      expect(rows[index]?.['Late Work in Final Points']).not.toContain('0.1')
     else if (hasPass(model.reported, 'late') && !hasPass(all, 'on-time'))
-      expect(rows[index]?.['Late Tasks']).toContain('0.1')
+      expect(rows[index]?.['Late Work in Final Points']).toContain('0.1')
   }
 }
 

@@ -47,7 +47,7 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     files: [],
   }
   const html = renderClassPage(
-    summarizeClass(records.map(summarizeRecord), manifest, ({ verdict }) => verdict),
+    summarizeClass(records.map(summarizeRecord), manifest, [], ({ verdict }) => verdict),
   )
   return join(createTempDir({ 'index.html': html }), 'index.html')
 }

@@ -17,6 +17,7 @@ import { readMapping } from '../../intake/mapping.ts'
 import type { FolderLayout } from '../../intake/roster.ts'
 import { readWorksheets } from '../../intake/worksheet.ts'
 import { detectIsolation, type Isolation } from '../../isolation/bubblewrap.ts'
+import { keepEdits } from '../../keep-edits.ts'
 import { planClass } from '../../plan-class.ts'
 import { parseShard } from '../../records/shard.ts'
 import type { ReportFolder } from '../../report-folder.ts'
@@ -56,6 +57,7 @@ export async function gradeIntoReport(
     version,
   })
   checkIsolation(isolation, requireIsolation === true, context)
+  keepEdits(report)
   report.begin(manifest)
   if (layout === 'class')
     context.print(

@@ -10,6 +10,7 @@ import { parsePoints } from '../../gradebook/gradebook.ts'
 import { listPhantoms } from '../../intake/export-names.ts'
 import { listLookalikes } from '../../intake/lookalikes.ts'
 import { readWorksheets } from '../../intake/worksheet.ts'
+import { addShardEdits, readShardEdits } from '../../keep-edits.ts'
 import { mergeShards } from '../../merge.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import { ReportFolder } from '../../report-folder.ts'
@@ -40,7 +41,15 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   const shards = args.map((name) => new ReportFolder(resolveSymlinks(resolve(cwd, name))))
   const emails = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
   const report = await openReport(context, reportName)
-  return publish(report, await mergeShards(shards, report, { points, emails, signal }), context)
+  const manifest = await mergeShards(shards, report, { points, emails, signal })
+  const shardEdits = shards.flatMap(readShardEdits)
+  for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits))
+    context.notify(
+      sanitize(
+        `For ${learner}, ${column}, you typed "${kept}" in the merged gradebook and "${ignored}" in a shard's. The first counts.`,
+      ),
+    )
+  return publish(report, manifest, context)
 }
 
 async function gradeFolder(invocation: ClassInvocation): Promise<number> {
@@ -90,7 +99,7 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
     const pairs = sanitize(formatList(lookalikes, 20))
     context.notify(
       `Warning: two rows may be one person: ${pairs}. They were graded separately. ` +
-        'If they are one person, combine the rows in your copy of the gradebook.',
+        'If they are one person, type the right grades into one of the rows.',
     )
   }
   return kinds.includes('broke') ? 3 : 0

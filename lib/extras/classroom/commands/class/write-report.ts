@@ -1,6 +1,9 @@
+import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import { readIfExists } from '../../../../course/workspace/disk-error.ts'
 import { JunitStream } from '../../../../render/reporters/junit.ts'
 import { formatVerdictLabel } from '../../../../render/wording/verdict-wording.ts'
+import { gradebookFile } from '../../gradebook/columns.ts'
 import { buildGradebookRow, type GradebookRow } from '../../gradebook/gradebook.ts'
 import {
   type ClassOverview,
@@ -9,6 +12,9 @@ import {
   summarizeRecord,
 } from '../../gradebook/overview.ts'
 import { selectResult } from '../../gradebook/policy.ts'
+import { readEdits } from '../../gradebook/read-edits.ts'
+import type { TypedCells } from '../../gradebook/typed-cells.ts'
+import { listTypedGrades, type TypedGrade } from '../../gradebook/typed-grades.ts'
 import { type ClassLearner, listLearners } from '../../intake/learners.ts'
 import { renderClassPage, renderResultsPage } from '../../pages/class-page.tsx'
 import { renderLearnerPage } from '../../pages/learner-page.ts'
@@ -31,16 +37,23 @@ export async function writeClassReport(
   signal: AbortSignal,
 ): Promise<ClassOverview> {
   const learners = listLearners(manifest)
-  const { summaries, gradebook } = await writeLearners(folder, learners, manifest, signal)
+  const readGradebook = (): string => `${readIfExists(join(folder.path, gradebookFile))}`
+  const before = readGradebook()
+  // The teacher may have saved the gradebook while the class was being graded.
+  const { typed } = readEdits(folder, manifest)
+  folder.saveTypedCells(typed)
+  const { summaries, gradebook, typedGrades } = await writeLearners(folder, learners, manifest, typed, signal)
   const names = new Map(learners.flatMap(({ name, entries }) => entries.map(({ id }) => [id, name])))
   const files = manifest.files.map((file) => ({ ...file, learner: file.learner && names.get(file.learner) }))
-  const overview = summarizeClass(summaries, { ...manifest, files }, ({ verdict }) =>
+  const overview = summarizeClass(summaries, { ...manifest, files }, typedGrades, ({ verdict }) =>
     formatVerdictLabel(verdict),
   )
   folder.write('index.html', renderClassPage(overview))
   for (const page of listResultsPages(overview.learners))
     folder.write(page.file, renderResultsPage(overview.tasks, page.learners))
-  folder.write('gradebook.csv', renderGradebookCsv(manifest.tasks, gradebook))
+  const gradebookCsv = folder.startFile(gradebookFile, renderGradebookCsv(manifest.tasks, gradebook))
+  if (readGradebook() !== before) return writeClassReport(folder, manifest, signal)
+  gradebookCsv.commit()
   folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
   folder.finish(manifest)
   return overview
@@ -51,8 +64,10 @@ async function writeLearners(
   folder: ReportFolder,
   learners: ClassLearner[],
   manifest: ClassManifest,
+  typed: TypedCells,
   signal: AbortSignal,
 ) {
+  const typedGrades: TypedGrade[] = []
   const gradebook: GradebookRow[] = []
   const summaries: RecordSummary[] = []
   const junit = new JunitStream()
@@ -67,8 +82,11 @@ async function writeLearners(
     const results = manifest.tasks.map((task) => selectResult(learner, task, history))
     const records = results.map((result) => ({ ...result, learner: learner.name }))
     attemptsFile.append(renderAttemptsRows(learner.name, history.attempts, results))
-    gradebook.push(buildGradebookRow(learner, manifest.tasks, records))
-    folder.write(pageFile(learner.name), renderLearnerPage(learner.name, records))
+    const row = buildGradebookRow(learner, manifest.tasks, records, typed)
+    gradebook.push(row)
+    const grades = listTypedGrades(row, manifest.tasks, history.attempts)
+    typedGrades.push(...grades)
+    folder.write(pageFile(learner.name), renderLearnerPage(learner.name, records, grades))
     gradesFile.append(renderGradesRows(records))
     junitFile.append(junit.renderSuites(buildClassSuites(records)))
     summaries.push(...records.map(summarizeRecord))
@@ -78,5 +96,5 @@ async function writeLearners(
   junitFile.commit()
   gradesFile.commit()
   attemptsFile.commit()
-  return { summaries, gradebook }
+  return { summaries, gradebook, typedGrades }
 }

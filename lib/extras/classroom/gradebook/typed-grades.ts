@@ -1,0 +1,33 @@
+import type { ClassAttempt, ClassTask } from '../records/records.ts'
+import { getAttemptName } from '../report-folder.ts'
+import { awardPoints, defaultPoints, type GradebookRow } from './gradebook.ts'
+import { toStanding } from './overview.ts'
+
+/** A grade that the teacher set by hand. `later` is the best attempt since then, if it earns other points. */
+export type TypedGrade = {
+  learner: string
+  task: string
+  value: string
+  later: { source: string; points: number } | undefined
+}
+
+export function listTypedGrades(
+  row: GradebookRow,
+  tasks: ClassTask[],
+  attempts: ClassAttempt[],
+): TypedGrade[] {
+  return tasks.flatMap(({ task, points: maxPoints = defaultPoints }) => {
+    const cell = row.typedGrades.get(task)
+    if (cell === undefined) return []
+    const [best] = attempts
+      .filter((attempt) => attempt.task === task && attempt.outcome.kind === 'graded')
+      .filter((attempt) => !cell.attempts.includes(getAttemptName(attempt)))
+      .flatMap((attempt) => {
+        const points = awardPoints(toStanding(attempt), maxPoints)
+        return points === undefined ? [] : { source: attempt.source, points }
+      })
+      .sort((a, b) => b.points - a.points)
+    const later = String(best?.points) === cell.value ? undefined : best
+    return { learner: row.learner.name, task, value: cell.value, later }
+  })
+}

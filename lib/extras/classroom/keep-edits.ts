@@ -1,0 +1,55 @@
+import { gradebookFile } from './gradebook/columns.ts'
+import { buildGradebookRow } from './gradebook/gradebook.ts'
+import { selectResult } from './gradebook/policy.ts'
+import { readEdits } from './gradebook/read-edits.ts'
+import type { TypedCell } from './gradebook/typed-cells.ts'
+import { listLearners } from './intake/learners.ts'
+import type { ClassManifest } from './records/records.ts'
+import type { ReportFolder } from './report-folder.ts'
+import { renderGradebookCsv } from './text/class-files.ts'
+
+/** Saves what the teacher typed into the gradebook. Call this before adding attempts, so that those count as later ones. */
+export function keepEdits(folder: ReportFolder): void {
+  const manifest = folder.readManifest()
+  if (manifest === undefined) return
+  const { typed, isStamped } = readEdits(folder, manifest)
+  folder.saveTypedCells(typed)
+  if (isStamped) return
+  const rows = listLearners(manifest).map((learner) => {
+    const history = folder.readHistory(learner, manifest)
+    const records = manifest.tasks.map((task) => selectResult(learner, task, history))
+    return buildGradebookRow(learner, manifest.tasks, records, typed)
+  })
+  folder.write(gradebookFile, renderGradebookCsv(manifest.tasks, rows))
+}
+
+export function readShardEdits(shard: ReportFolder): TypedCell[] {
+  const manifest = shard.readManifest()
+  return manifest?.shard ? readEdits(shard, manifest).typed.all : []
+}
+
+/** A cell that a shard and the merged report disagree on. The merged report's value counts. */
+export type TypedConflict = { learner: string; column: string; kept: string; ignored: string }
+
+/** Adds the cells that were typed into the shards' gradebooks to the merged report. */
+export function addShardEdits(
+  folder: ReportFolder,
+  manifest: ClassManifest,
+  cells: TypedCell[],
+): TypedConflict[] {
+  const typed = folder.readTypedCells()
+  const learners = new Map(
+    listLearners(manifest).flatMap((learner) => learner.ids.map((id) => [id, learner])),
+  )
+  const conflicts: TypedConflict[] = []
+  for (const cell of cells) {
+    const learner = learners.get(cell.learner)
+    const current = learner && typed.find(learner, cell.kind, cell.column)
+    if (learner === undefined || current?.value === cell.value) continue
+    if (current === undefined || current.isFromShard) typed.set(learner, { ...cell, isFromShard: true })
+    else
+      conflicts.push({ learner: learner.name, column: cell.column, kept: current.value, ignored: cell.value })
+  }
+  folder.saveTypedCells(typed)
+  return conflicts
+}
