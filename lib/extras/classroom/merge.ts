@@ -5,10 +5,10 @@ import { formatList } from '../../common/format.ts'
 import { UserError } from '../../common/user-error.ts'
 import { extendManifest, joinTasks } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
-import { keepEdits } from './keep-edits.ts'
+import { getAttemptName } from './records/attempt-name.ts'
 import type { ClassAttempt, ClassManifest } from './records/records.ts'
 import { formatShard } from './records/shard.ts'
-import { getAttemptName, getAttemptsFolder, manifestFile, type ReportFolder } from './report-folder.ts'
+import { getAttemptsFolder, manifestFile, type ReportFolder } from './report-folder.ts'
 
 type FinishedShard = {
   folder: ReportFolder
@@ -24,6 +24,7 @@ export async function mergeShards(
   folders: ReportFolder[],
   target: ReportFolder,
   { points, emails, signal }: { points: TaskPoints; emails: ClassManifest['emails']; signal: AbortSignal },
+  beforeWriting: (target: ReportFolder) => void,
 ): Promise<ClassManifest> {
   if (folders.some(({ path }) => path === target.path))
     reject(
@@ -43,7 +44,7 @@ export async function mergeShards(
   )
   // The first pass only verifies.
   for await (const _ of readShards(shards, signal));
-  keepEdits(target)
+  beforeWriting(target)
   target.begin(manifest)
   for await (const attempt of readShards(shards, signal)) {
     const { source, tasks } = first.shard

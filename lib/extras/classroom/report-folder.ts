@@ -11,6 +11,7 @@ import { TypedCells, typedCellsSchema } from './gradebook/typed-cells.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
 import { readBounded } from './isolation/files.ts'
 import { hasSameContents } from './records/attempt-files.ts'
+import { getAttemptName } from './records/attempt-name.ts'
 import {
   type AttemptFile,
   attemptFileName,
@@ -234,11 +235,6 @@ export function listResultsPages<Learner>(learners: Learner[]): { file: string; 
     file: `results_${index + 1}.html`,
     learners: page,
   }))
-}
-
-/** Grading the same files from the same folder with the same seed is the same attempt, so repeating a run adds none. */
-export function getAttemptName(key: Pick<ClassAttempt, 'task' | 'source' | 'filesHash' | 'seed'>): string {
-  return `${key.task}_${sha256(JSON.stringify([key.source, key.filesHash, key.seed])).slice(0, 20)}.json`
 }
 
 const attemptKey = '"attempt":'

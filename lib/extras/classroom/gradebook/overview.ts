@@ -5,7 +5,6 @@ import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { ClassManifest, ClassOutcome, ClassRecord } from '../records/records.ts'
 import type { Shard } from '../records/shard.ts'
 import { type SkippedFile, skipReasons } from '../records/skipped.ts'
-import type { TypedGrade } from './typed-grades.ts'
 
 /** Each learner's results, the most common mistakes, and where learners are stuck. */
 export type ClassOverview = {
@@ -23,6 +22,14 @@ export type ClassOverview = {
   isolation: ClassManifest['isolation']
   /** Set if the overview covers only part of the class. */
   shard: Shard | undefined
+}
+
+/** A grade that the teacher set by hand. `later` is the best attempt since then, if it earns other points. */
+export type TypedGrade = {
+  learner: string
+  task: string
+  value: string
+  later: { source: string; points: number } | undefined
 }
 
 /** A learner's result on one task. records.ts defines the kinds. */

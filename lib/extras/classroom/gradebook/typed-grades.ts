@@ -1,15 +1,7 @@
+import { getAttemptName } from '../records/attempt-name.ts'
 import type { ClassAttempt, ClassTask } from '../records/records.ts'
-import { getAttemptName } from '../report-folder.ts'
 import { awardPoints, defaultPoints, type GradebookRow } from './gradebook.ts'
-import { toStanding } from './overview.ts'
-
-/** A grade that the teacher set by hand. `later` is the best attempt since then, if it earns other points. */
-export type TypedGrade = {
-  learner: string
-  task: string
-  value: string
-  later: { source: string; points: number } | undefined
-}
+import { type TypedGrade, toStanding } from './overview.ts'
 
 export function listTypedGrades(
   row: GradebookRow,

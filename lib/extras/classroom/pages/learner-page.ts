@@ -1,6 +1,6 @@
 import { escapeMarkup } from '../../../render/format/markup.ts'
 import { renderReportPage } from '../../web/report-page.ts'
-import type { TypedGrade } from '../gradebook/typed-grades.ts'
+import type { TypedGrade } from '../gradebook/overview.ts'
 import type { ClassRecord } from '../records/records.ts'
 import { formatGrade } from '../text/class-wording.ts'
 

@@ -17,13 +17,13 @@ import { readMapping } from '../../intake/mapping.ts'
 import type { FolderLayout } from '../../intake/roster.ts'
 import { readWorksheets } from '../../intake/worksheet.ts'
 import { detectIsolation, type Isolation } from '../../isolation/bubblewrap.ts'
-import { keepEdits } from '../../keep-edits.ts'
 import { planClass } from '../../plan-class.ts'
 import { parseShard } from '../../records/shard.ts'
 import type { ReportFolder } from '../../report-folder.ts'
 import { schemeText } from '../../text/class-wording.ts'
 import { WorkerLauncher } from '../../worker-launcher.ts'
 import type { ClassInvocation } from './command.ts'
+import { keepEdits } from './keep-edits.ts'
 
 /** Grades the invocation's folder, and saves an attempt in `report` for each learner and task. `autograde` uses it too. */
 export async function gradeIntoReport(

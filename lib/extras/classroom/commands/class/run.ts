@@ -10,7 +10,6 @@ import { parsePoints } from '../../gradebook/gradebook.ts'
 import { listPhantoms } from '../../intake/export-names.ts'
 import { listLookalikes } from '../../intake/lookalikes.ts'
 import { readWorksheets } from '../../intake/worksheet.ts'
-import { addShardEdits, readShardEdits } from '../../keep-edits.ts'
 import { mergeShards } from '../../merge.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import { ReportFolder } from '../../report-folder.ts'
@@ -18,6 +17,7 @@ import { lockReport } from '../../report-lock.ts'
 import { renderClassOverview } from '../../text/class-text.ts'
 import type { ClassInvocation } from './command.ts'
 import { gradeIntoReport, resolveSymlinks } from './grade-folder.ts'
+import { addShardEdits, keepEdits, readShardEdits } from './keep-edits.ts'
 import { writeClassReport } from './write-report.ts'
 
 export async function run(invocation: ClassInvocation): Promise<number> {
@@ -41,7 +41,7 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   const shards = args.map((name) => new ReportFolder(resolveSymlinks(resolve(cwd, name))))
   const emails = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
   const report = await openReport(context, reportName)
-  const manifest = await mergeShards(shards, report, { points, emails, signal })
+  const manifest = await mergeShards(shards, report, { points, emails, signal }, keepEdits)
   const shardEdits = shards.flatMap(readShardEdits)
   for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits))
     context.notify(

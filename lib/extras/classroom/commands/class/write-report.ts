@@ -10,14 +10,15 @@ import {
   type RecordSummary,
   summarizeClass,
   summarizeRecord,
+  type TypedGrade,
 } from '../../gradebook/overview.ts'
 import { selectResult } from '../../gradebook/policy.ts'
-import { readEdits } from '../../gradebook/read-edits.ts'
 import type { TypedCells } from '../../gradebook/typed-cells.ts'
-import { listTypedGrades, type TypedGrade } from '../../gradebook/typed-grades.ts'
+import { listTypedGrades } from '../../gradebook/typed-grades.ts'
 import { type ClassLearner, listLearners } from '../../intake/learners.ts'
 import { renderClassPage, renderResultsPage } from '../../pages/class-page.tsx'
 import { renderLearnerPage } from '../../pages/learner-page.ts'
+import { readEdits } from '../../read-edits.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import { listResultsPages, pageFile, type ReportFolder } from '../../report-folder.ts'
 import {

@@ -1,13 +1,9 @@
 // Finds what a teacher changed in gradebook.csv.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { sum } from '../../../common/collections.ts'
-import { UserError } from '../../../common/user-error.ts'
-import { sanitize } from '../../../render/format/text.ts'
-import { type CsvRow, readCsv } from '../intake/csv.ts'
-import { type ClassLearner, listLearners } from '../intake/learners.ts'
-import type { ClassManifest } from '../records/records.ts'
-import type { ReportFolder } from '../report-folder.ts'
+import { sum } from '../../common/collections.ts'
+import { UserError } from '../../common/user-error.ts'
+import { sanitize } from '../../render/format/text.ts'
 import {
   getRowKey,
   getTaskHeading,
@@ -16,11 +12,15 @@ import {
   lateTasksPattern,
   parseStamp,
   type RowStamp,
-} from './columns.ts'
-import { buildGradebookRow, stampRow } from './gradebook.ts'
-import { selectResult } from './policy.ts'
-import type { TypedCells } from './typed-cells.ts'
-import { upgradeGradebook } from './upgrade-gradebook.ts'
+} from './gradebook/columns.ts'
+import { buildGradebookRow, stampRow } from './gradebook/gradebook.ts'
+import { selectResult } from './gradebook/policy.ts'
+import type { TypedCells } from './gradebook/typed-cells.ts'
+import { upgradeGradebook } from './gradebook/upgrade-gradebook.ts'
+import { type CsvRow, readCsv } from './intake/csv.ts'
+import { type ClassLearner, listLearners } from './intake/learners.ts'
+import type { ClassManifest } from './records/records.ts'
+import type { ReportFolder } from './report-folder.ts'
 
 /** `isStamped` is false if a row lacked its stamp, so that its edits can't be found again once the grades change. */
 export type GradebookEdits = { typed: TypedCells; isStamped: boolean }

@@ -1,12 +1,12 @@
-import { gradebookFile } from './gradebook/columns.ts'
-import { buildGradebookRow } from './gradebook/gradebook.ts'
-import { selectResult } from './gradebook/policy.ts'
-import { readEdits } from './gradebook/read-edits.ts'
-import type { TypedCell } from './gradebook/typed-cells.ts'
-import { listLearners } from './intake/learners.ts'
-import type { ClassManifest } from './records/records.ts'
-import type { ReportFolder } from './report-folder.ts'
-import { renderGradebookCsv } from './text/class-files.ts'
+import { gradebookFile } from '../../gradebook/columns.ts'
+import { buildGradebookRow } from '../../gradebook/gradebook.ts'
+import { selectResult } from '../../gradebook/policy.ts'
+import type { TypedCell } from '../../gradebook/typed-cells.ts'
+import { listLearners } from '../../intake/learners.ts'
+import { readEdits } from '../../read-edits.ts'
+import type { ClassManifest } from '../../records/records.ts'
+import type { ReportFolder } from '../../report-folder.ts'
+import { renderGradebookCsv } from '../../text/class-files.ts'
 
 /** Saves what the teacher typed into the gradebook. Call this before adding attempts, so that those count as later ones. */
 export function keepEdits(folder: ReportFolder): void {
