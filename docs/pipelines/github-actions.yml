@@ -37,7 +37,7 @@ jobs:
           PART: ${{ matrix.part }}
         run: |
           # shellcheck disable=SC2086 # TASKS is a list.
-          npx workbench class submissions --task $TASKS --seed "$SEED" --require-isolation \
+          npx workbench class submissions --task $TASKS --seed "$SEED" \
             --shard "$PART/8" --report "out/$PART"
       - uses: actions/upload-artifact@v7
         with:

@@ -44,7 +44,7 @@ spec:
           # A replacement pod resumes from the saved results.
           args:
             - |
-              exec workbench class submissions --task $TASKS --seed "$SEED" --require-isolation --jobs 2 \
+              exec workbench class submissions --task $TASKS --seed "$SEED" --jobs 2 \
                 --shard "$((JOB_COMPLETION_INDEX + 1))/8" --report "out/$JOB_COMPLETION_INDEX"
           env:
             - name: TASKS

@@ -17,7 +17,7 @@ array=$(
 #!/bin/sh
 shards=$1
 shift
-exec workbench class "$@" --require-isolation --jobs "$SLURM_CPUS_PER_TASK" \
+exec workbench class "$@" --jobs "$SLURM_CPUS_PER_TASK" \
   --shard "$SLURM_ARRAY_TASK_ID/$shards" --report "shards-$shards/$SLURM_ARRAY_TASK_ID"
 JOB
 )

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, inject } from 'vitest'
 import type { Report } from '../../lib/report/report.ts'
-import { type CommandResult, createCleanEnv } from './workbench.ts'
+import { allowMissingBubblewrap, type CommandResult, createCleanEnv } from './workbench.ts'
 
 /** A string is split at spaces, so pass paths in an array. */
 type Args = string | string[]
@@ -17,7 +17,7 @@ export async function runWorkbench(
   { cwd = tmpdir(), env = {} }: RunOptions = {},
 ): Promise<CommandResult> {
   const { run }: typeof import('./harness/main.ts') = await import(join(inject('harnesses'), 'cli.mjs'))
-  return run(splitArgs(args), cwd, { ...createCleanEnv(), ...env })
+  return run(allowMissingBubblewrap(splitArgs(args)), cwd, { ...createCleanEnv(), ...env })
 }
 
 const splitArgs = (args: Args) => (typeof args === 'string' ? args.trim().split(/ +/) : args)

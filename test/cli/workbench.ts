@@ -50,11 +50,21 @@ export function startWorkbench(
   args: string[],
   { installDir = repository, cwd = tmpdir(), env = {}, stdio }: LaunchOptions = {},
 ): ChildProcess {
-  return spawn(process.execPath, [path.join(installDir, 'dist', 'workbench.js'), ...args], {
-    cwd,
-    env: { ...createCleanEnv(), ...env },
-    stdio: stdio ?? ['ignore', 'pipe', 'pipe'],
-  })
+  return spawn(
+    process.execPath,
+    [path.join(installDir, 'dist', 'workbench.js'), ...allowMissingBubblewrap(args)],
+    {
+      cwd,
+      env: { ...createCleanEnv(), ...env },
+      stdio: stdio ?? ['ignore', 'pipe', 'pipe'],
+    },
+  )
+}
+
+/** Lets `class` and `autograde` grade on a machine without bubblewrap. They still use it where it works. */
+export function allowMissingBubblewrap(args: string[]): string[] {
+  const isGrading = args[0] === 'autograde' || (args[0] === 'class' && args[1] !== 'merge')
+  return isGrading ? args.toSpliced(1, 0, '--no-require-isolation') : args
 }
 
 export function waitForExit(child: ChildProcess): Promise<CommandResult> {

@@ -25,7 +25,8 @@ export function addOptions(command: Command, specs: CliCommand['options']): () =
     Object.fromEntries(
       entries
         .filter(({ name }) => command.getOptionValueSource(name) === 'cli')
-        // Commander stores false for a flag such as --no-ssh.
+        // --x and --no-x share a value, which is false if --no-x came last.
+        .filter(({ option, name }) => option.negate === (command.getOptionValue(name) === false))
         .map(({ key, option, name }) => [key, option.negate || command.getOptionValue(name)]),
     )
 }

@@ -11,9 +11,11 @@ export type Mounts = Record<string, string>
 /** Starts Node.js under bubblewrap to see whether it works: containers and some distributions forbid user namespaces. */
 export async function detectIsolation(env: NodeJS.ProcessEnv): Promise<Isolation> {
   const fallBack = (reason: string) => ({ kind: 'processes' as const, reason })
-  if (process.platform !== 'linux') return fallBack('Isolation needs bubblewrap, which runs only on Linux.')
+  if (process.platform !== 'linux')
+    return fallBack('Isolation needs bubblewrap, so use a Linux machine or virtual machine.')
   const executable = findExecutable('bwrap', env)
-  if (executable === undefined) return fallBack('Install bubblewrap 0.8 or later to isolate submissions.')
+  if (executable === undefined)
+    return fallBack('Install bubblewrap 0.8 or later, as with `sudo apt install bubblewrap`.')
   try {
     const args = [...buildBubblewrapArgs({}, 2 ** 20), process.execPath, '--eval', '0']
     await promisify(execFile)(executable, args, { env: {}, timeout: 60_000 })
@@ -21,7 +23,8 @@ export async function detectIsolation(env: NodeJS.ProcessEnv): Promise<Isolation
   } catch (error) {
     const [detail] = ((error as { stderr?: string }).stderr || 'no output').split('\n')
     return fallBack(
-      `Isolation needs bubblewrap 0.8 or later and user namespaces, but it failed to start (${detail}).`,
+      `Bubblewrap failed to start (${detail}). Install version 0.8 or later, and allow user namespaces. ` +
+        'On Ubuntu, `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0` allows them.',
     )
   }
 }

@@ -1,7 +1,6 @@
-import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { isWindows } from '../../../support/platform.ts'
 import { readProgram } from '../../../support/program-files.ts'
@@ -80,18 +79,6 @@ describe.skipIf(isWindows).for(isolations)('with isolation by $isolation', ({ is
     const { code, rows } = await gradeClass(cwd, ['--task', '1.1', '--cpu-limit', '1'], env)
     expect(code).toBe(0)
     expect(rows).toMatchObject([{ verdict: 'refused', note: expect.stringContaining('CPU limit of 1 s') }])
-  })
-})
-
-it('warns without bubblewrap, and grades nothing if isolation is required', async () => {
-  const cwd = createTempDir({ 'in/ada/0.1.ts': '' })
-  const options = { cwd, env: { PATH: '' } }
-  const required = await runWorkbench('class in --report out --require-isolation', options)
-  expect(required).toMatchObject({ code: 2, errorCode: 'no-isolation' })
-  expect(existsSync(join(cwd, 'out'))).toBe(false)
-  expect(await runWorkbench('class in --report out', options)).toMatchObject({
-    code: 0,
-    stderr: expect.stringMatching(/^Warning/),
   })
 })
 

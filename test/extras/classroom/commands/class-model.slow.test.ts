@@ -7,7 +7,7 @@ import { zipSync } from 'fflate'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WorkerLauncher, type WorkerResult } from '../../../../lib/extras/classroom/worker-launcher.ts'
 import { run } from '../../../cli/harness/main.ts'
-import { createTempDir } from '../../../cli/workbench.ts'
+import { allowMissingBubblewrap, createTempDir } from '../../../cli/workbench.ts'
 import { readCsv } from './class-fixtures.ts'
 import { anyLayout, type Layout, layOut, type Program } from './class-layouts.ts'
 
@@ -87,7 +87,7 @@ async function runClass({ cwd }: Real, args: string, { points, stopAt }: Options
     AbortSignal.prototype.throwIfAborted.call(signal)
   }
   const argv = `class ${args}${points === undefined ? '' : ` --points 0.1=${points}`}`.split(' ')
-  const { code, stderr } = await run(argv, cwd, { PATH: '' }, signal)
+  const { code, stderr } = await run(allowMissingBubblewrap(argv), cwd, { PATH: '' }, signal)
   if (signal.aborted) return false
   // No submission may fail a command. Only a row that an interruption left unfinished does.
   if (code !== 0) expect(code === 3 && !args.includes('--shard') && hasBrokenRow(cwd), stderr).toBe(true)

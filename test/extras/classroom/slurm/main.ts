@@ -129,6 +129,6 @@ try {
 } finally {
   await cluster.stop()
 }
-cluster.run('workbench', 'class', ...classArgs, '--require-isolation', '--report', 'single')
+cluster.run('workbench', 'class', ...classArgs, '--report', 'single')
 compareReports(join(folder, 'report'), join(folder, 'single'))
 rmSync(folder, { recursive: true })

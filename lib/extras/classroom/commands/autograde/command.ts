@@ -1,7 +1,7 @@
 import type { CliCommand, InvocationOf } from '../../../../cli/options/definition.ts'
 import { classCommand } from '../class/command.ts'
 
-const { points, seed, jobs, requireIsolation, cpuLimit } = classCommand.options
+const { points, seed, jobs, requireIsolation, noRequireIsolation, cpuLimit } = classCommand.options
 
 export const autogradeCommand = {
   name: 'autograde',
@@ -27,6 +27,7 @@ export const autogradeCommand = {
     seed,
     jobs,
     requireIsolation,
+    noRequireIsolation,
     cpuLimit,
   },
 } as const satisfies CliCommand

@@ -26,11 +26,11 @@ export async function run(invocation: AutogradeInvocation): Promise<number> {
   const files = listResultFiles(options.platform, points, context.env)
   const output = resolve(context.cwd, options.output ?? '.')
   withDiskErrors(output, () => {
-    mkdirSync(output, { recursive: true })
     // The folder may be the learner's checkout, with a forged result or a symlink under one of these names.
     for (const { name } of files) rmSync(join(output, name), { recursive: true, force: true })
   })
   const scores = await scoreSubmission(invocation)
+  withDiskErrors(output, () => mkdirSync(output, { recursive: true }))
   for (const { name, render } of files) {
     const file = join(output, name)
     withDiskErrors(file, () => writeFileSync(file, render(scores), { flag: 'wx' }))

@@ -17,7 +17,7 @@ export const classCommand = {
     'Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. ' +
     'Run it again to resume after an interruption, or to add late work or another task. ' +
     "Each learner's best attempt counts. " +
-    'Each submission runs in its own processes, which bubblewrap isolates on Linux.',
+    'Each submission runs in its own processes, which bubblewrap isolates. That needs Linux.',
   options: {
     tasks: {
       flags: '--task <task...>',
@@ -52,7 +52,14 @@ export const classCommand = {
       help: 'submissions to grade at once (default: one per core, if memory allows)',
       integer: { min: 1, max: 1024 },
     },
-    requireIsolation: { flags: '--require-isolation', help: 'grade nothing unless bubblewrap works' },
+    requireIsolation: {
+      flags: '--require-isolation',
+      help: 'grade nothing unless bubblewrap works (default)',
+    },
+    noRequireIsolation: {
+      flags: '--no-require-isolation',
+      help: 'grade even without bubblewrap, as in a container or on a Mac',
+    },
     cpuLimit: {
       flags: '--cpu-limit <s>',
       help: 'CPU seconds for each submission (default: 60, or 300 for Go)',

@@ -32,7 +32,7 @@ export async function gradeIntoReport(
   layout: FolderLayout,
 ): Promise<GradedClass> {
   const { cwd, signal } = context
-  const { tasks, map, seed, cpuLimit, requireIsolation, shard, jobs, points = [], worksheets = [] } = options
+  const { tasks, map, seed, cpuLimit, shard, jobs, points = [], worksheets = [] } = options
   const track = loadTrack()
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
@@ -56,7 +56,7 @@ export async function gradeIntoReport(
     track,
     version,
   })
-  checkIsolation(isolation, requireIsolation === true, context)
+  checkIsolation(isolation, !options.noRequireIsolation, context)
   keepEdits(report)
   report.begin(manifest)
   if (layout === 'class')
@@ -84,7 +84,8 @@ function checkIsolation(isolation: Isolation, isRequired: boolean, { notify }: C
   if (isRequired)
     throw new UserError(
       'no-isolation',
-      `Nothing was graded, because --require-isolation is set. ${isolation.reason}`,
+      `Nothing was graded, because submissions can't be isolated. ${isolation.reason} ` +
+        'In a disposable container, or if you trust every submission, pass --no-require-isolation.',
     )
   notify(
     `Warning: a hostile submission could use the network, read your files, or interfere with other grades. ${isolation.reason}`,

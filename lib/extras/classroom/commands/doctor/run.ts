@@ -16,6 +16,6 @@ async function checkIsolation(env: NodeJS.ProcessEnv): Promise<HealthStatus> {
     ? { kind: 'ok', text: '`class` isolates submissions with bubblewrap.' }
     : {
         kind: 'note',
-        text: `\`class\` runs submissions in separate processes, but can't isolate hostile ones. ${isolation.reason}`,
+        text: `\`class\` can't isolate submissions, so it grades only with --no-require-isolation. ${isolation.reason}`,
       }
 }
