@@ -5,7 +5,7 @@
 #   docker run --rm --network none --read-only --tmpfs /tmp --cap-drop ALL --memory 6g --user "$(id -u)" \
 #     --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined \
 #     --volume "$PWD/submissions:/class/submissions:ro" --volume "$PWD/out:/class/out" \
-#     workbench class submissions --jobs 2 --seed "$MY_SEED" --report out
+#     workbench class submissions --jobs 2 --report out
 #
 # The three security options let bubblewrap create namespaces and mount /proc. See ../teaching.md.
 # The image has no Go toolchain, so add one if your learners submit Go.

@@ -1,6 +1,6 @@
 # Grades a class in eight parallel jobs and uploads the report as an artifact. Save this in .github/workflows/ in a
-# private repository that depends on the workbench and has the class export in submissions/. Put your own seed, a number,
-# in a secret named GRADING_SEED. Each run starts a new report. See ../teaching.md.
+# private repository that depends on the workbench and has the class export in submissions/. Put a random number of 12
+# digits in a secret named GRADING_SEED. Each run starts a new report. See ../teaching.md.
 name: Grade the class
 on:
   workflow_dispatch:

@@ -206,7 +206,7 @@ export const reportSchema = z.object({
     .optional(),
   metrics: z.record(string, z.number()),
   /** The run that `metrics` describes. */
-  measured: z.object(run).optional(),
+  measured: z.object(run).partial({ seed: true }).optional(),
   /** Set after a pass, if the caller asked for one. */
   debrief: debrief.optional(),
 })

@@ -1,7 +1,6 @@
 // The options that several commands accept. An option of a single command is in that command's command.ts.
 
-/** Run seeds start at 1,000 times this seed, and must remain safe integers. */
-const maxSeed = 999_999_999_999
+import { maxSeed } from '../../course/track/default-seed.ts'
 
 /** 1,000 times the largest cluster that the formulas were tested with. */
 export const maxNodes = 1_000_000_000

@@ -12,7 +12,7 @@ import { readBounded, submissionLimits } from './isolation/files.ts'
 import { copySubmission } from './isolation/private-copy.ts'
 import type { PlannedLearner } from './plan-class.ts'
 import { type AttemptFiles, identifyFiles, isGradeOf, recallLoadedFiles } from './records/attempt-files.ts'
-import type { ClassAttempt, ClassManifest } from './records/records.ts'
+import type { ClassAttempt, ClassManifest, ClassTask } from './records/records.ts'
 import { type SkippedFile, shortenPath } from './records/skipped.ts'
 import type { ReportFolder } from './report-folder.ts'
 import {
@@ -77,10 +77,12 @@ async function gradeAndSave(
   submission: ClassSubmission,
   job: ClassJob,
 ): Promise<Result> {
-  const { seed, version, isolation } = job.manifest
+  const { version, isolation, tasks } = job.manifest
   const { number: task, title } = submission.task
+  const { seed } = tasks.find((other) => other.task === task) as ClassTask
+  const run = { seed, version, isolation }
   const earlier = job.report.readAttempts({ learner: id, task })
-  const result = await gradeSubmission(submission, earlier, job).catch(describeFailure)
+  const result = await gradeSubmission(submission, earlier, run, job).catch(describeFailure)
   // Ctrl-C kills the workers, which must not count against the learner.
   job.signal.throwIfAborted()
   const {
@@ -92,8 +94,7 @@ async function gradeAndSave(
     contentHashes,
   } = result
   const files = { filesHash, submissionHash, loadedFiles, contentHashes, intake: submission.intake }
-  const run = { source, seed, version, isolation }
-  job.report.addAttempt({ learner: id, task, title, ...run, isLate, ...files, inputs, outcome })
+  job.report.addAttempt({ learner: id, task, title, source, ...run, isLate, ...files, inputs, outcome })
   job.onProgress()
   return result
 }
@@ -112,6 +113,7 @@ const runSettings = ['seed', 'version', 'isolation'] as const
 async function gradeSubmission(
   submission: ClassSubmission,
   earlier: ClassAttempt[],
+  run: Pick<ClassAttempt, (typeof runSettings)[number]>,
   job: ClassJob,
 ): Promise<Result> {
   if (submission.kind !== 'program') return { outcome: { kind: submission.kind, why: submission.why } }
@@ -137,14 +139,15 @@ async function gradeSubmission(
     const file = relative(root, program.file)
     const digest = await copySubmission(root, copy)
     const grades = earlier.filter((attempt) => isGradeOf(attempt, digest, program.path))
-    const saved = grades.find((attempt) => runSettings.every((key) => attempt[key] === job.manifest[key]))
+    const saved = grades.find((attempt) => runSettings.every((key) => attempt[key] === run[key]))
     if (saved !== undefined) return saved
     if (!existsSync(join(copy, file))) {
       const { files, totalBytes } = submissionLimits
       return skip('refused', `The submission has more than ${files} files or ${totalBytes / 2 ** 20} MB.`)
     }
 
-    const result = await runWithRetry({ task, root: copy, file, displayPath: path }, job.workers)
+    const input = { task, seed: run.seed, root: copy, file, displayPath: path }
+    const result = await runWithRetry(input, job.workers)
     if (result.kind !== 'graded')
       return {
         ...skip(

@@ -86,9 +86,9 @@ function loadShard(folder: ReportFolder): FinishedShard {
 /** Settings that must match across the shards' latest runs. */
 const sharedSettings: Record<string, (source: FinishedShard) => string | number> = {
   'workbench versions': ({ manifest }) => manifest.version,
-  seeds: ({ manifest }) => manifest.seed,
   'shard counts': ({ shard }) => shard.of,
   tasks: ({ shard }) => shard.tasks.map(({ task }) => task).join(' '),
+  seeds: ({ shard }) => shard.tasks.map(({ seed }) => seed).join(' '),
   points: ({ shard }) => shard.tasks.map(({ points }) => points ?? 'default').join(' '),
   'CPU limits': ({ shard }) => shard.cpuSeconds ?? 'default',
   'numbers of learners': ({ shard }) => shard.classSize,

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
+import { defaultSeed } from '../../course/track/default-seed.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
@@ -14,14 +15,11 @@ import type { MappingRow } from './intake/mapping.ts'
 import { type FolderLayout, type Roster, readRoster } from './intake/roster.ts'
 import { findSubmittedTasks, type Intake, selectSubmissions } from './intake/submissions.ts'
 import { isWithin } from './isolation/files.ts'
-import { type ClassManifest, reportFormat } from './records/records.ts'
+import { type ClassManifest, type ClassTask, reportFormat } from './records/records.ts'
 import { isInShard, type Shard } from './records/shard.ts'
 import { type ReportFolder, transientPrefix } from './report-folder.ts'
 
-export type ClassOptions = Pick<
-  ClassManifest,
-  'version' | 'seed' | 'isolation' | 'emails' | 'assignments'
-> & {
+export type ClassOptions = Pick<ClassManifest, 'version' | 'isolation' | 'emails' | 'assignments'> & {
   /** The real path of the class folder. */
   folder: string
   layout?: FolderLayout
@@ -32,8 +30,10 @@ export type ClassOptions = Pick<
   /** Defaults to the tasks that files are named after. */
   tasks: Task[] | undefined
   mapping: MappingRow[]
-  /** Whether the teacher left out `--seed`. */
-  isDefaultSeed?: boolean
+  /** The teacher's `--seed`. */
+  seed: number | undefined
+  /** For new tasks, if the report has no private seed. */
+  randomSeed: number
   points: TaskPoints
   shard?: Shard | undefined
   /** Recorded so that `class merge` can compare the shards' limits. */
@@ -71,12 +71,12 @@ export async function planClass(
     throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
   if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
   const learners = roster.learners.filter(({ id }) => shard === undefined || isInShard(shard, id))
-  const manifest = extendManifest(previous, describeRun(roster, learners, tasks, options))
+  const settings = chooseSettings(tasks, previous?.tasks ?? [], options)
+  const manifest = extendManifest(previous, describeRun(roster, learners, settings, options))
   if (options.naming !== 'plain') {
-    const { entries } = describeRun(roster, roster.learners, tasks, options)
+    const { entries } = describeRun(roster, roster.learners, settings, options)
     checkNewNames({ ...manifest, entries }, previous?.entries ?? [])
   }
-  if (options.isDefaultSeed) checkSeed(tasks, previous, options.seed)
   // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
   const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
   const reportTasks = manifest.tasks.map(({ task }) => task)
@@ -120,28 +120,36 @@ async function inferTasks({ learners }: Roster, opener: LearnerOpener, track: Tr
   return [...submitted]
 }
 
+/**
+ * Without `--seed`, a task keeps its seed, so that resuming regrades nothing and late work gets the same runs.
+ * A new task never gets the practice seed, because a program can be tuned to it.
+ */
+function chooseSettings(tasks: Task[], saved: ClassTask[], options: ClassOptions): ClassTask[] {
+  const { seed, randomSeed, points } = options
+  const privateSeed = saved.findLast((other) => other.seed !== defaultSeed)?.seed ?? randomSeed
+  return tasks.map(({ number, title }) => ({
+    task: number,
+    title,
+    seed: seed ?? saved.find(({ task }) => task === number)?.seed ?? privateSeed,
+    points: points.get(number),
+  }))
+}
+
 /** `learners` are the part of the roster that this run grades. */
 function describeRun(
   roster: Roster,
   learners: Roster['learners'],
-  tasks: Task[],
+  settings: ClassTask[],
   options: ClassOptions,
 ): ClassManifest {
-  const { folder, version, seed, isolation, shard, cpuSeconds, mapping, points, emails } = options
+  const { folder, version, isolation, shard, cpuSeconds, mapping, emails } = options
   const source = basename(folder)
-  const settings = tasks.map(({ number, title }) => ({
-    task: number,
-    title,
-    seed,
-    points: points.get(number),
-  }))
-  const numbers = tasks.map(({ number }) => number)
+  const numbers = settings.map(({ task }) => task)
   // Only one shard lists the files that belong to no learner.
   const unowned = shard === undefined || shard.part === 1 ? roster.skipped : []
   return {
     format: reportFormat,
     version,
-    seed,
     isolation,
     shard: shard && {
       ...shard,
@@ -177,7 +185,7 @@ function hashClass({ learners }: Roster, mapping: MappingRow[]): string {
     .slice(0, 12)
 }
 
-function checkShardOptions({ tasks, folder, report }: ClassOptions): void {
+function checkShardOptions({ tasks, seed, folder, report }: ClassOptions): void {
   if (tasks === undefined)
     throw new UserError(
       'shard-without-task',
@@ -187,6 +195,12 @@ function checkShardOptions({ tasks, folder, report }: ClassOptions): void {
     throw new UserError(
       'report-in-class',
       `The other shards would mistake ${report.path} for a submission. Choose a folder outside ${folder} with --report.`,
+    )
+  if (seed === undefined)
+    throw new UserError(
+      'shard-without-seed',
+      "A shard can't choose a seed, because all shards need the same one. " +
+        'Pass each one the same --seed, a random number of 12 digits, and keep it from your learners.',
     )
 }
 
@@ -205,16 +219,6 @@ function checkInferredTasks(tasks: Task[], previous: ClassManifest | undefined, 
           `Specify the tasks with --task. If you include ${number}, its files count as new attempts.`,
       )
   }
-}
-
-/** Forgetting `--seed`, as when changing weights, must not regrade a task with the seed that learners practice with. */
-function checkSeed(tasks: Task[], previous: ClassManifest | undefined, defaultSeed: number): void {
-  for (const { task, seed } of previous?.tasks ?? [])
-    if (seed !== defaultSeed && tasks.some(({ number }) => number === task))
-      throw new UserError(
-        'seed-required',
-        `Task ${task} was graded with seed ${seed}. Pass --seed ${seed} to keep those results, or another seed to grade it again.`,
-      )
 }
 
 function checkFolders(folder: string, report: ReportFolder): void {

@@ -50,10 +50,22 @@ function upgradeEntry(entry: Entry3): Entry3 {
   return { ...entry, prefix: entry.prefix ?? (entry.name.startsWith(inferred) ? '' : inferred) }
 }
 
-function upgradeAttempt({ sectionFormat: _, outcome, ...attempt }: Attempt3): object {
+/** Sections named the seed in replay commands, in a note that lists run IDs, and after a scenario's name. */
+const seedMentions = [
+  /<p class="aside">Replay it: <code class="command">[^<]*<\/code><\/p>/g,
+  /<p><strong>Note: <\/strong>Grading ignored [^<]*<\/p>/g,
+  /, seed \d+(?<=(<p class="aside">Failing run: |<h3>Measured<\/h3><p class="muted">)[^<]*)/g,
+]
+
+function upgradeSection(section: string): string {
   // Early releases saved the player's table without `failure`, and the player crashes if it's absent.
   // A program's text can't match this, because its quotes are escaped.
-  const section = outcome.section?.replace('"table":{"frames":', '"table":{"failure":[],"frames":')
+  const playable = section.replace('"table":{"frames":', '"table":{"failure":[],"frames":')
+  return seedMentions.reduce((html, mention) => html.replace(mention, ''), playable)
+}
+
+function upgradeAttempt({ sectionFormat: _, outcome, ...attempt }: Attempt3): object {
+  const section = outcome.section && upgradeSection(outcome.section)
   const upgraded = { ...attempt, outcome: { ...outcome, section } }
   if (attempt.submissionHash !== undefined) return upgraded
   // 1.0.0 saved the submission's hash as `filesHash`, and counted a practice-seed pass from any other folder.

@@ -21,7 +21,7 @@ export const submissionBudget = {
 }
 
 /** `root` is a private copy of the submission, and `file` is relative to it. */
-export type WorkerInput = { task: Task; root: string; file: string; displayPath: string }
+export type WorkerInput = { task: Task; seed: number; root: string; file: string; displayPath: string }
 
 export type WorkerResult =
   | Exclude<WorkerReply, { kind: 'disk-full' }>
@@ -32,7 +32,6 @@ export type WorkerResult =
 type LauncherOptions = {
   isolation: Isolation
   tempFolder: string
-  seed: number
   cpuSeconds: number | undefined
 }
 
@@ -51,8 +50,8 @@ export class WorkerLauncher {
     setMaxListeners(0, this.#closing.signal)
   }
 
-  async run({ task, root, file, displayPath }: WorkerInput): Promise<WorkerResult> {
-    const { isolation, tempFolder, seed } = this.#options
+  async run({ task, seed, root, file, displayPath }: WorkerInput): Promise<WorkerResult> {
+    const { isolation, tempFolder } = this.#options
     const go = file.endsWith('.go') ? await this.#prepareGo(path.join(root, file), root) : undefined
     // Any learner can submit a Go file, so a machine without Go must not fail the whole run.
     if (go instanceof Error) return { kind: 'needs-go', detail: go.message.split('\n')[0] ?? '' }

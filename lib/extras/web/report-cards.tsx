@@ -2,7 +2,7 @@ import { localizeCommands } from '../../course/launcher.ts'
 import { paintPlain } from '../../render/format/paint.ts'
 import { unicodeSymbols } from '../../render/format/symbols.ts'
 import { renderGrowth } from '../../render/pictures/growth.ts'
-import { describeRun, getCheckBadge } from '../../render/wording/check-wording.ts'
+import { describeRun, formatRunName, getCheckBadge } from '../../render/wording/check-wording.ts'
 import {
   formatCheckReplay,
   formatExerciseCommand,
@@ -191,11 +191,7 @@ export function Measurements({ report }: CardProps) {
   const metrics = listMetrics(report)
   if (metrics.length === 0) return null
   return (
-    <Panel
-      name="metrics"
-      title="Measured"
-      caption={measured && `${measured.scenario}, seed ${measured.seed}`}
-    >
+    <Panel name="metrics" title="Measured" caption={measured && formatRunName(measured)}>
       <dl>
         {metrics.map(({ name, text }) => (
           <div key={name}>

@@ -18,6 +18,7 @@ import {
 import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { renderGrowth } from '../pictures/growth.ts'
+import { formatRunName } from '../wording/check-wording.ts'
 import {
   formatExerciseCommand,
   formatMistakeCommand,
@@ -200,10 +201,7 @@ function renderMetrics(report: Report, { width, paint }: RenderOptions): string[
   const cells = entries.map(({ name, text }) => ['', name, text])
   const rows = formatTable(cells, { measure: measureWidth, align: ['left', 'left', 'right'] })
   return [
-    paint(
-      'strong',
-      measured === undefined ? 'Measured' : `Measured on ${measured.scenario}, seed ${measured.seed}`,
-    ),
+    paint('strong', measured === undefined ? 'Measured' : `Measured on ${formatRunName(measured)}`),
     ...rows.flatMap((row) => (row.length > width ? wrap(row.trim(), width) : [row])),
   ]
 }

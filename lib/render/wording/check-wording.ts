@@ -37,10 +37,14 @@ export function getCheckBadge(
   }
 }
 
+export function formatRunName({ scenario, seed }: { scenario: string; seed?: number | undefined }): string {
+  return seed === undefined ? scenario : `${scenario}, seed ${seed}`
+}
+
 export function describeRun({ scenario, shape, seed, size, shrunkFrom }: CheckResult): string {
   if (scenario === undefined) return ''
   const name = shape === undefined ? scenario : `${scenario} (${shape})`
-  const run = seed === undefined ? name : `${name}, seed ${seed}`
+  const run = formatRunName({ scenario: name, seed })
   const shrinkage = formatShrinkage(shrunkFrom, size)
   const shrunk = shrunkFrom === undefined ? '' : `, shrunk ${shrinkage}`.trimEnd()
   return `Failing run: ${run}${shrunk}.`

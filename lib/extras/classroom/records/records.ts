@@ -114,7 +114,6 @@ const shardSchema = z.object({
 export const manifestSchema = z.object({
   format: z.literal(reportFormat),
   version: z.string(),
-  seed: z.int(),
   isolation: isolationSchema,
   /** Absent if the folder holds the whole class. */
   shard: shardSchema.refine(({ part, of }) => part <= of).optional(),

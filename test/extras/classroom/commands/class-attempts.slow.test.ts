@@ -21,7 +21,7 @@ it('identifies an attempt by the files that the program loads', async () => {
     'in/bob/0.1.js': reexport('./lib.js'),
     'in/bob/lib.js': tuned,
   })
-  await gradeEcho(cwd)
+  await gradeEcho(cwd, '--seed', '1')
   addFiles(cwd, unloaded)
   expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'passed', bob: 'passed' })
   expect(countAttempts(cwd)).toBe(2)
@@ -31,7 +31,7 @@ it('identifies an attempt by the files that the program loads', async () => {
 
 it('replaces a practice-seed pass under any name, and warns about those that still count', async () => {
   const cwd = createTempDir({ 'in/ada/0.1.js': tuned, 'in/bob/0.1.js': tuned, 'again/ada/echo.js': tuned })
-  await gradeEcho(cwd)
+  await gradeEcho(cwd, '--seed', '1')
   const { stdout } = await runWorkbench('class again --task 0.1 --seed 7 --report out', { cwd })
   expect(readGrades(cwd).verdicts).toEqual({ ada: 'threw', bob: 'passed' })
   expect(stdout).toContain('Grades for bob came')
@@ -39,7 +39,7 @@ it('replaces a practice-seed pass under any name, and warns about those that sti
 
 it('replaces a practice-seed pass if the regrade exceeds a limit', async () => {
   const cwd = createTempDir({ 'in/ada/0.1.js': tuned.replace('throw', 'for (;;)') })
-  expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'passed' })
+  expect((await gradeEcho(cwd, '--seed', '1')).verdicts).toEqual({ ada: 'passed' })
   addFiles(cwd, unloaded)
   renameSync(join(cwd, 'in/ada/0.1.js'), join(cwd, 'in/ada/echo.js'))
   expect((await gradeEcho(cwd, '--seed', '7', '--cpu-limit', '1')).verdicts.ada).toMatch(/refused|stuck/)

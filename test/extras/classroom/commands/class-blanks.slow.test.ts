@@ -72,7 +72,7 @@ it.each<[string, string, Upload]>([
   ['an identical copy in a zip', '1', { '0.1.ts': passing, 'a.zip': toZip(passing) }],
 ])('scores %s as "%s" in a merged report and in autograde', async (_, points, upload) => {
   const cwd = submit(upload)
-  await runWorkbench('class in --task 0.1 --shard 1/1 --report shard', { cwd })
+  await runWorkbench('class in --task 0.1 --seed 7 --shard 1/1 --report shard', { cwd })
   await runWorkbench('class merge shard --report out', { cwd })
   expect(readCsv(cwd, 'out/gradebook.csv')).toMatchObject([{ 'Final Points': points }])
   await runWorkbench('autograde in/ada --for gradescope --task 0.1', { cwd })

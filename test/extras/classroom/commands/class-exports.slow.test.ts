@@ -110,7 +110,10 @@ it.runIf(process.platform === 'linux')(
 it('warns about a missing Go toolchain, leaves that grade blank, and fails no shard or merge', async () => {
   const cwd = createTempDir({ 'in/ada/0.1.go': 'package main\nfunc main() {}\n', 'in/grace/0.1.ts': passing })
   const options = { cwd, env: { PATH: cwd } }
-  for (const command of ['class in --task 0.1 --shard 1/1 --report s1', 'class merge s1 --report out'])
+  for (const command of [
+    'class in --task 0.1 --seed 7 --shard 1/1 --report s1',
+    'class merge s1 --report out',
+  ])
     expect(await spawnWorkbench(command.split(' '), options)).toMatchObject({
       code: 0,
       stderr: expect.stringContaining('https://go.dev/dl'),

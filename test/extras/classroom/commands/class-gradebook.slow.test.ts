@@ -38,8 +38,8 @@ it.each([
   [
     'by merging',
     [
-      'week2 --task 1.1 --shard 1/1 --report s1',
-      'moodle2 --task 1.1 --shard 1/1 --report s1',
+      'week2 --task 1.1 --seed 7 --shard 1/1 --report s1',
+      'moodle2 --task 1.1 --seed 7 --shard 1/1 --report s1',
       'merge s1 --worksheet 1.csv 2.csv',
     ],
   ],
@@ -80,7 +80,7 @@ it("keeps last week's grade, but not when its record was edited", async () => {
 
 it.each([
   ['week2', 'task-already-graded'],
-  ['week2 --task 1.1 --shard 1/2', 'report-in-use'],
+  ['week2 --task 1.1 --seed 7 --shard 1/2', 'report-in-use'],
   ['week1 --points 0.1=-1', 'no-points'],
   ['week1 --points 1.2=1', 'points-without-task'],
 ])('after week 1, class %s fails with %s', async (args, errorCode) => {
@@ -96,7 +96,7 @@ it('loses no grade to late work, a forgotten seed, or a leftover file in an expo
     'late/bob_LATE_2_9_0.1.ts': passing,
   })
   await runClass(cwd, 'in --task 0.1 --seed 7')
-  await expectUsageError(['class', 'in', '--task', '0.1'], 'seed-required', cwd)
+  await runClass(cwd, 'in --task 0.1')
   renameSync(join(cwd, 'in/ada_1_9_0.1.ts'), join(cwd, 'in/ada_1_9_1.1.ts'))
   writeFileSync(join(cwd, 'in/cy_3_9_0.1.ts'), '')
   await runClass(cwd, 'in --seed 7')

@@ -173,7 +173,7 @@ it.each([
 ])('keeps a row each for %s and %s, with a warning: %s', async (first, second, warns) => {
   const cwd = createTempDir({ [`in/${first}/0.1.ts`]: '', [`in/${second}/0.1.ts`]: '' })
   for (const part of [1, 2])
-    await runWorkbench(`class in --task 0.1 --shard ${part}/2 --report s${part}`, { cwd })
+    await runWorkbench(`class in --task 0.1 --seed 7 --shard ${part}/2 --report s${part}`, { cwd })
   for (const command of ['class merge s1 s2', 'class in --task 0.1']) {
     expect((await runWorkbench(command, { cwd })).stderr.includes('may be one person')).toBe(warns)
     expect(listStudents(cwd)).toHaveLength(2)

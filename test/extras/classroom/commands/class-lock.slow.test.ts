@@ -80,7 +80,7 @@ async function holdLock(cwd: string) {
 
 it('makes a run and a merge wait for the lock, and keeps the learners of both', async () => {
   const cwd = createTempDir({ 'a/ada.ts': '', 'b/bob.ts': '' })
-  await runWorkbench('class a --task 0.1 --shard 1/1 --report shard'.split(' '), { cwd })
+  await runWorkbench('class a --task 0.1 --seed 7 --shard 1/1 --report shard'.split(' '), { cwd })
   const { release } = await holdLock(cwd)
   const runs = [gradeArgs('b'), 'class merge shard --report out'.split(' ')].map((args) => start(args, cwd))
   await Promise.all(runs.map(({ child }) => waitForOutput(child.stderr, /Waiting/)))

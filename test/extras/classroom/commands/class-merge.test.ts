@@ -18,7 +18,7 @@ const graded = createTempDir({
 })
 const shards = ['s1', 's2', 's3']
 const shardArgs = (part: number) =>
-  `class in --task 0.1 --map map.csv --shard ${part}/3 --report s${part}`.split(' ')
+  `class in --task 0.1 --map map.csv --seed 7 --shard ${part}/3 --report s${part}`.split(' ')
 const mergeArgs = (folders = shards) => ['class', 'merge', ...folders, '--report', 'all']
 
 beforeAll(async () => {
@@ -50,7 +50,7 @@ it("merges shards, in any order, into a single run's report", async () => {
   expect(findShard('alan')).not.toBe(findShard('bob'))
   expect(new Set([1, 2, 3, 4].map((id) => findShard(String(id)))).size).toBeGreaterThan(1)
   expect((await runWorkbench(mergeArgs(shards.toReversed()), { cwd })).code).toBe(0)
-  const { verdicts } = await gradeEcho(cwd, '--map', 'map.csv', '--jobs', '1')
+  const { verdicts } = await gradeEcho(cwd, '--map', 'map.csv', '--seed', '7', '--jobs', '1')
   expect(verdicts).toMatchObject({ ada: 'passed', alan: 'violated' })
   const readReport = (folder: string) => readTree(join(cwd, folder)).filter(([name]) => name !== 'class.json')
   expect(readReport('all')).toEqual(readReport('out'))
@@ -97,11 +97,12 @@ it.each([
   ['merge s1 s2 s3 --report s1', 'merge-into-input'],
   ['merge s1 s2 s3 --seed 2', 'merge-options'],
   ['in s1', 'one-folder'],
-  ['in --task 0.1 --shard 0/3', 'no-shard'],
-  ['in --task 0.1 --shard 4/3', 'no-shard'],
+  ['in --task 0.1 --seed 7 --shard 0/3', 'no-shard'],
+  ['in --task 0.1 --seed 7 --shard 4/3', 'no-shard'],
+  ['in --task 0.1 --shard 1/3', 'shard-without-seed'],
   ['in --shard 1/3', 'shard-without-task'],
-  ['in --task 0.1 --shard 1/3 --report in/out', 'report-in-class'],
-  ['in --task 0.1 --shard 1/3 --report s2', 'report-in-use'],
+  ['in --task 0.1 --seed 7 --shard 1/3 --report in/out', 'report-in-class'],
+  ['in --task 0.1 --seed 7 --shard 1/3 --report s2', 'report-in-use'],
 ])('class %s fails with %s', async (args, errorCode) => {
   await expectUsageError(['class', ...args.split(' ')], errorCode, graded)
 })

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { expectUsageError, runWorkbench } from '../../../cli/in-process.ts'
+import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { readTree } from '../../../support/read-tree.ts'
 import { listAttemptFiles, passing, readCsv } from './class-fixtures.ts'
@@ -34,17 +34,20 @@ const readTable = (...path: string[]) =>
   )
 const tables = ['gradebook.csv', 'grades.csv', 'attempts.csv']
 
-/** Asserts that the learners' pages in `report` have each section that `original` saved. */
+/** Asserts that the learners' pages in `report` have each section that `original` saved, but not the seed. */
 function expectSections(report: string, original: string, count: number) {
   const graded = listAttemptFiles(original)
     .map((file) => readJson(file).attempt)
     .filter(({ outcome }) => outcome.kind === 'graded')
   expect(graded).toHaveLength(count)
-  const normalize = (html: string) => html.replace('"failure":[],', '')
-  for (const { learner, outcome } of graded)
-    expect(normalize(readText(report, `${learner.slice('name:'.length)}.html`))).toContain(
-      normalize(outcome.section),
-    )
+  for (const { learner, outcome } of graded) {
+    const page = readText(report, `${learner.slice('name:'.length)}.html`).replace('"failure":[],', '')
+    expect(page).not.toMatch(/seed 7|-s7\d{3}|workbench replay/)
+    const parts = outcome.section
+      .replace('"failure":[],', '')
+      .split(/, seed \d+|<p class="aside">Replay.*?<\/p>/)
+    expect(page).toContain(parts.join(''))
+  }
 }
 
 describe.each(['1.0.0', '3.2.2', '3.2.3'])('a report from %s', (release) => {
@@ -53,21 +56,20 @@ describe.each(['1.0.0', '3.2.2', '3.2.3'])('a report from %s', (release) => {
   it('takes a new week, and keeps every grade, attempt, page and seed', async () => {
     const cwd = copyRelease(release, { 'week2/hw1-ada/1.2.ts': passing })
     const report = join(cwd, 'report')
-    await runClass(cwd, 'week2 --task 1.2 --seed 9 --report report')
+    await runClass(cwd, 'week2 --task 1.2 --report report')
     expect(readTable(report, 'gradebook.csv')).toMatchObject(readTable(original, 'gradebook.csv'))
     for (const table of ['grades.csv', 'attempts.csv'])
       expect(readTable(report, table).filter(({ task }) => task !== '1.2')).toEqual(
         readTable(original, table),
       )
     expect(readTable(report, 'attempts.csv').filter(({ task }) => task === '1.2')).toMatchObject([
-      { learner: 'ada', folder: 'week2', seed: '9', counts: 'yes' },
+      { learner: 'ada', folder: 'week2', seed: '7', counts: 'yes' },
     ])
     expect(readTree(join(report, 'graded'))).toEqual(
       expect.arrayContaining(readTree(join(original, 'graded'))),
     )
     expectSections(report, original, 3)
     expect(readJson(report, 'class.json').tasks.slice(0, 2)).toEqual(readJson(original, 'class.json').tasks)
-    await expectUsageError('class week2 --task 0.1 --report report', 'seed-required', cwd)
   })
 
   it("takes its own release's shard", async () => {
@@ -83,7 +85,10 @@ describe.each(['1.0.0', '3.2.2', '3.2.3'])('a report from %s', (release) => {
     await runClass(cwd, 'merge shard --report all')
     const readAttempts = (folder: string) =>
       listAttemptFiles(join(cwd, folder)).map((file) => ({ name: basename(file), ...readJson(file).attempt }))
-    const before = readAttempts('shard').map(({ sectionFormat: _, ...attempt }) => attempt)
+    const before = readAttempts('shard').map(({ sectionFormat: _, outcome, ...attempt }) => ({
+      ...attempt,
+      outcome: { ...outcome, section: expect.any(String) },
+    }))
     expect(readAttempts('all')).toMatchObject(before)
     expect(readTable(cwd, 'all/gradebook.csv').map((row) => row['Final Points'])).toEqual(['10', '0'])
     expectSections(join(cwd, 'all'), join(cwd, 'shard'), 2)

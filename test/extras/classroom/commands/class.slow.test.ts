@@ -27,7 +27,7 @@ describe('class', () => {
   let resumed: CommandResult
 
   beforeAll(async () => {
-    const child = startWorkbench([...classArgs, 'out'], { cwd })
+    const child = startWorkbench([...classArgs, 'out', '--seed', '1'], { cwd })
     const exited = waitForExit(child)
     while (listRecordInodes().length === 0 && child.exitCode === null) await wait(20)
     recordsBeforeKill = listRecordInodes()

@@ -37,7 +37,6 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
   const manifest: ClassManifest = {
     format: 'gossip-workbench-class/4',
     version: '',
-    seed: 1,
     isolation: 'bubblewrap',
     tasks: [],
     entries: [],

@@ -150,7 +150,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   })
 
   it("a learner's page has one script, and a clock for each task", async () => {
-    await runWorkbench('class in --report out', { cwd })
+    await runWorkbench('class in --seed 1 --report out', { cwd })
     const { page, problems } = await open(join(cwd, 'out', 'ada.html'))
     expect(await page.locator('script:not([type])').count()).toBe(1)
     const readClocks = () => page.locator('.now').allTextContents()

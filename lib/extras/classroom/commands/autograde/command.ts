@@ -24,7 +24,7 @@ export const autogradeCommand = {
     tasks: { flags: '--task <task...>', help: 'tasks to grade; must come after the folder' },
     output: { flags: '--output <folder>', help: 'where to write the result (default: the current folder)' },
     points,
-    seed,
+    seed: { ...seed, help: 'grade with this seed (default: a random one each time)' },
     jobs,
     requireIsolation,
     noRequireIsolation,

@@ -9,7 +9,7 @@ export const classCommand = {
   examples: {
     'class submissions --task 1.1': 'one task',
     'class submissions --report out': 'every submitted task',
-    'class in --task 1.1 --shard 3/8': 'one of eight machines',
+    'class in --task 1.1 --seed $S --shard 3/8': 'one of 8 machines',
     'class merge out/* --report all': 'merge the shards',
   },
   description:
@@ -42,10 +42,10 @@ export const classCommand = {
       help: 'Classroom assignments, to match hw1-ada with hw2-ada',
     },
     points: { flags: '--points <task=n...>', help: 'gradebook points for a pass, as in 1.1=10 (default: 1)' },
-    seed: { ...seed, help: 'random seed; choose your own, because learners practice with the default' },
+    seed: { ...seed, help: "grade with this seed (default: the report's, or else a random one)" },
     shard: {
       flags: '--shard <i/n>',
-      help: 'grade one of n parts of the class, for `class merge`; needs --task',
+      help: 'grade one of n parts of the class, for `class merge`; needs --task and --seed',
     },
     jobs: {
       flags: '--jobs <n>',

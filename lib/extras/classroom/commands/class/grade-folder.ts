@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto'
 import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -7,7 +8,7 @@ import type { CliContext } from '../../../../cli/process/context.ts'
 import { sum } from '../../../../common/collections.ts'
 import { formatList } from '../../../../common/format.ts'
 import { UserError } from '../../../../common/user-error.ts'
-import { defaultSeed } from '../../../../course/track/default-seed.ts'
+import { defaultSeed, maxSeed } from '../../../../course/track/default-seed.ts'
 import { loadTrack } from '../../../../course/track/load.ts'
 import { requireTask, requireTasks } from '../../../../course/track/resolve-task.ts'
 import { pluralize, sanitize } from '../../../../render/format/text.ts'
@@ -47,8 +48,8 @@ export async function gradeIntoReport(
     points: parsePoints(points, findTask),
     shard: shard === undefined ? undefined : parseShard(shard),
     cpuSeconds: cpuLimit,
-    seed: seed ?? defaultSeed,
-    isDefaultSeed: seed === undefined,
+    seed,
+    randomSeed: randomInt(defaultSeed + 1, maxSeed + 1),
     isolation: isolation.kind,
     layout,
     report,
@@ -73,7 +74,7 @@ export async function gradeIntoReport(
         'or rename the submission and start a new report.',
     )
   }
-  const workers = new WorkerLauncher({ isolation, tempFolder, seed: manifest.seed, cpuSeconds: cpuLimit })
+  const workers = new WorkerLauncher({ isolation, tempFolder, cpuSeconds: cpuLimit })
   context.onExit(() => workers.close())
   const onProgress = showProgress(sum(learners.map(({ taskCount }) => taskCount)), context)
   return gradeClass(learners, { manifest, report, workers, tempFolder, jobs, signal, onProgress })

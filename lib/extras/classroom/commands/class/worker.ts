@@ -11,6 +11,7 @@ import { Sandbox } from '../../../../runtime/sandbox/sandbox.ts'
 import { renderReportSection } from '../../../web/report-section.tsx'
 import { findShippedMatch } from '../../copies/find-match.ts'
 import { readShippedIndex } from '../../copies/shipped-index.ts'
+import { hideSeed } from '../../hide-seed.ts'
 import { confineImports } from '../../isolation/confine-imports.ts'
 import type { WorkerJob, WorkerReply } from '../../worker-protocol.ts'
 
@@ -33,7 +34,8 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
   const report = { ...graded.report, file: job.displayPath }
   const section = renderReportSection({
     title: task.title,
-    report,
+    // The exercise's command would name the file by its path in the teacher's folder.
+    report: { ...hideSeed(report), originalExercise: undefined },
     featuredRun: report.verdict === 'passed' ? undefined : graded.featuredRun,
     bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
   })
