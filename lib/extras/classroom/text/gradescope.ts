@@ -17,24 +17,19 @@ export function renderGradescopeResults(scores: TaskScore[]): string {
     score: Number(sum(scores.map(({ points }) => points)).toFixed(2)),
     // The output quotes the learner's text, which must not become HTML.
     test_output_format: 'text',
-    tests: [...tests, ...buildMatchTests(scores)],
+    // Matches go to stdout, which only instructors see. A hidden test would hide the total from the learner.
+    stdout_visibility: 'hidden',
+    tests,
   }
   return `${JSON.stringify(results, undefined, 2)}\n`
 }
 
-/** Only instructors see a hidden test. */
-function buildMatchTests(scores: TaskScore[]) {
+/** The lines for the instructor about matches with our programs. */
+export function renderMatches(scores: TaskScore[]): string[] {
   const lines = scores.flatMap(({ record: { task, outcome } }) =>
     outcome.kind === 'graded' && outcome.match
       ? [`${task}: ${outcome.match.percent}% of ${describeMatch(outcome.match)}`]
       : [],
   )
-  if (lines.length === 0) return []
-  return [
-    {
-      name: matchesTitle,
-      visibility: 'hidden',
-      output: [...lines, matchesNote, copyDetectionNote].join('\n'),
-    },
-  ]
+  return lines.length === 0 ? [] : [matchesTitle, ...lines, matchesNote, copyDetectionNote]
 }

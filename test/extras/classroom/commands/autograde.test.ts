@@ -22,17 +22,26 @@ const env = {
 it('scores passing, unbuildable, empty and missing programs for Gradescope, and hides a match', async () => {
   const cwd = createTempDir({ 'in/1.1.ts': copy, 'in/1.2.ts': 'export default (', 'in/1.3.ts': '\n' })
   const command = 'autograde in --for gradescope --output out --task 1.1 1.2 1.3 1.4 --points 1.1=2.5 1.2=4'
-  expect((await runWorkbench(command, { cwd })).code).toBe(0)
+  const { code, stdout } = await runWorkbench(`${command} --seed 7`, { cwd })
+  expect(code).toBe(0)
+  expect(stdout).toContain(`1.1: 100% of ${copiedFile}`)
+  expect(read(cwd, 'out/results.json')).not.toMatch(/solutions\/|"visibility"/)
   expect(JSON.parse(read(cwd, 'out/results.json'))).toMatchObject({
     score: 2.5,
+    stdout_visibility: 'hidden',
     tests: [
-      { number: '1.1', score: 2.5, status: 'passed', output: expect.not.stringContaining(copiedFile) },
+      { number: '1.1', score: 2.5, status: 'passed' },
       { number: '1.2', score: 0, max_score: 4, status: 'failed' },
       expect.not.objectContaining({ score: 0 }),
       { number: '1.4', score: 0, max_score: 1, status: 'failed' },
-      { visibility: 'hidden', output: expect.stringContaining(copiedFile) },
     ],
   })
+})
+
+it('prints no match for Classroom 50, where the learner reads the output', async () => {
+  const cwd = createTempDir({ '1.1.ts': copy })
+  const { stdout } = await runWorkbench('autograde . --for classroom50 --task 1.1 --seed 7', { cwd, env })
+  expect(stdout).toBe('Wrote result.json\nWrote release-body.md\n')
 })
 
 it('replaces a forged Classroom 50 result', async () => {

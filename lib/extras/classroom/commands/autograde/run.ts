@@ -10,6 +10,7 @@ import { selectResult } from '../../gradebook/policy.ts'
 import { scoreTask, type TaskScore } from '../../gradebook/task-scores.ts'
 import { listLearners } from '../../intake/learners.ts'
 import { ReportFolder } from '../../report-folder.ts'
+import { renderMatches } from '../../text/gradescope.ts'
 import { createTempFolder, gradeIntoReport } from '../class/grade-folder.ts'
 import type { AutogradeInvocation } from './command.ts'
 import { listResultFiles } from './result-files.ts'
@@ -36,6 +37,8 @@ export async function run(invocation: AutogradeInvocation): Promise<number> {
     withDiskErrors(file, () => writeFileSync(file, render(scores), { flag: 'wx' }))
     context.print(`Wrote ${formatPath(file, context.cwd)}`)
   }
+  // On Classroom 50, the learner can read the output.
+  if (options.platform === 'gradescope') for (const line of renderMatches(scores)) context.print(line)
   return 0
 }
 
