@@ -208,7 +208,7 @@ function describeRefusal(result: Exclude<WorkerResult, { kind: 'graded' }>, path
         : `Grading ${path} exceeded its ${result.resource} limit of ${result.limit} MB.`
     case 'missing-modules': {
       const modules = result.modules.map((name) => quoteForShell(name)).join(' ')
-      return `${path} needs Go modules that aren't on this machine. Run \`go mod download ${modules}\` and grade again.`
+      return `${path} needs Go modules that aren't available. If they're public, run \`go mod download ${modules}\` and grade again with a network, so that sum.golang.org can verify them.`
     }
     case 'missing-file': {
       const examples = path.endsWith('.go') ? ', such as go.mod or go.sum' : ''

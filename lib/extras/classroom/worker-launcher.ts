@@ -8,7 +8,7 @@ import type { Task } from '../../course/track/task.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { getRunnerEnvironment } from '../../runtime/sandbox/runner-process.ts'
 import { buildBubblewrapArgs, type Isolation, type Mounts } from './isolation/bubblewrap.ts'
-import { downloadMaelstromLibrary, type GoToolchain, prepareGoToolchain } from './isolation/go-toolchain.ts'
+import { type GoToolchain, prepareGoToolchain } from './isolation/go-toolchain.ts'
 import { runWithBudget } from './isolation/run-with-budget.ts'
 import { parseWorkerReply, type WorkerJob, type WorkerReply } from './worker-protocol.ts'
 
@@ -106,10 +106,10 @@ export class WorkerLauncher {
   }
 
   async #prepareGo(file: string, root: string): Promise<GoToolchain | Error> {
-    const { tempFolder } = this.#options
-    this.#goToolchain ??= prepareGoToolchain(tempFolder).catch((error: Error) => error)
+    const { tempFolder, isolation } = this.#options
+    this.#goToolchain ??= prepareGoToolchain(tempFolder, isolation).catch((error: Error) => error)
     const toolchain = await this.#goToolchain
-    if (!(toolchain instanceof Error)) await downloadMaelstromLibrary(file, root, tempFolder)
+    if (!(toolchain instanceof Error)) await toolchain.modules.addDependencies(file, root)
     return toolchain
   }
 }

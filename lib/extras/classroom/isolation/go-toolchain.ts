@@ -1,19 +1,14 @@
-import { mkdirSync, mkdtempSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import {
-  compileWasm,
-  findModuleRoot,
-  go,
-  selectWasmToolchain,
-  wasmTarget,
-} from '../../../runtime/build/go-build.ts'
-import type { Mounts } from './bubblewrap.ts'
-import { isWithin, readBounded } from './files.ts'
+import { compileWasm, selectWasmToolchain, wasmTarget } from '../../../runtime/build/go-build.ts'
+import type { Isolation, Mounts } from './bubblewrap.ts'
+import { PublicModules } from './public-modules.ts'
 
-/** The variables and read-only folders that a submission's Go build needs. */
-export type GoToolchain = { env: Record<string, string>; mounts: Mounts }
+/** The variables, read-only folders and modules that a submission's Go build needs. */
+export type GoToolchain = { env: Record<string, string>; mounts: Mounts; modules: PublicModules }
 
-const downloadTimeoutMs = 60_000
+/** What a build needs from GOROOT. If Go is installed in ~/go, the rest includes the teacher's module cache. */
+const toolchainParts = ['VERSION', 'go.env', 'bin/go', 'lib', 'misc', 'pkg/include', 'pkg/tool', 'src']
 
 /** The packages that most nodes import. A build that needs others compiles them itself. */
 const commonPackages = 'bufio context encoding/json fmt log math/rand os sort strings sync time'.split(' ')
@@ -22,16 +17,18 @@ const commonPackages = 'bufio context encoding/json fmt log math/rand os sort st
  * Compiles the common parts of the standard library once, into a cache that submissions only read. The teacher's own
  * build cache isn't shared, because it holds their code. Throws if Go is missing, too old or broken.
  */
-export async function prepareGoToolchain(tempFolder: string): Promise<GoToolchain> {
+export async function prepareGoToolchain(tempFolder: string, isolation: Isolation): Promise<GoToolchain> {
   const folder = mkdtempSync(path.join(tempFolder, 'go-'))
   const { settings } = await selectWasmToolchain(folder)
-  const { GOROOT, GOMODCACHE } = settings
-  const GOCACHE = path.join(settings.GOCACHE, 'gossip-workbench-class')
+  const { GOROOT } = settings
+  const modules = new PublicModules(settings, tempFolder)
+  // Without bubblewrap, builds add learners' code to their cache, so an isolated submission must not see that one.
+  const GOCACHE = path.join(settings.GOCACHE, `gossip-workbench-${isolation.kind}`)
   const env = {
     ...wasmTarget,
     GOROOT,
     GOCACHE,
-    GOMODCACHE,
+    GOMODCACHE: modules.folder,
     PATH: path.join(GOROOT, 'bin'),
     CGO_ENABLED: '0',
     // Go treats a package as missing if it can't write the package's index to the cache.
@@ -45,33 +42,7 @@ export async function prepareGoToolchain(tempFolder: string): Promise<GoToolchai
   const imports = commonPackages.map((name) => `import _ "${name}"\n`).join('')
   writeFileSync(path.join(folder, 'main.go'), `package main\n${imports}func main() {}\n`)
   await compileWasm('main.go', folder, path.join(folder, 'main.wasm'), settings, env)
-  mkdirSync(GOMODCACHE, { recursive: true })
-  // Debian's GOROOT consists of symlinks.
-  const linked = readdirSync(GOROOT, { withFileTypes: true })
-    .filter((entry) => entry.isSymbolicLink() && /^(bin|lib|misc|pkg|src)$/.test(entry.name))
-    .map(({ name }) => realpathSync(path.join(GOROOT, name)))
-  const folders = [GOROOT, ...linked, GOCACHE, GOMODCACHE]
-  return { env, mounts: Object.fromEntries(folders.map((folder) => [folder, folder])) }
-}
-
-/**
- * Adds Maelstrom's Go library to the module cache, in the version that the module of `file` requires. Only the version
- * comes from the submission. If the download fails, the build reports the module as missing.
- */
-export async function downloadMaelstromLibrary(
-  file: string,
-  root: string,
-  tempFolder: string,
-): Promise<void> {
-  const module = findModuleRoot(path.dirname(file))
-  if (module === '' || !isWithin(root, module)) return
-  try {
-    const manifest = readBounded(path.join(module, 'go.mod')).toString()
-    const [, name, version] =
-      /(github\.com\/jepsen-io\/maelstrom\/demo\/go)[ \t]+(v[\w.-]+)/.exec(manifest) ?? []
-    if (name !== undefined)
-      await go(['mod', 'download', `${name}@${version}`], tempFolder, {}, { timeoutMs: downloadTimeoutMs })
-  } catch {
-    // The build explains what's wrong.
-  }
+  const parts = toolchainParts.map((part) => path.join(GOROOT, part)).filter(existsSync)
+  const mounts = Object.fromEntries([...parts, GOCACHE, modules.folder].map((source) => [source, source]))
+  return { env, mounts, modules }
 }

@@ -1,0 +1,108 @@
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { findModuleRoot, go } from '../../../runtime/build/go-build.ts'
+import { isWithin, readBounded } from './files.ts'
+
+const maelstromLibrary = 'github.com/jepsen-io/maelstrom/demo/go'
+const downloadTimeoutMs = 60_000
+
+type TeacherSettings = Record<'GOCACHE' | 'GOMODCACHE' | 'GOPROXY', string>
+
+/**
+ * The module cache that submissions are built with. The teacher's own may hold private code, so a module gets into this
+ * one only if Go's public checksum database has signed its hash, which means that anyone can download the same files.
+ */
+export class PublicModules {
+  readonly folder: string
+  readonly #teacher: TeacherSettings
+  readonly #scratch: string
+  readonly #additions = new Map<string, Promise<void>>()
+
+  constructor(teacher: TeacherSettings, tempFolder: string) {
+    this.#teacher = teacher
+    this.folder = path.join(teacher.GOCACHE, 'gossip-workbench-modules')
+    mkdirSync(this.folder, { recursive: true })
+    this.#scratch = mkdtempSync(path.join(tempFolder, 'modules-'))
+    // Without this, Go would look for a module in the parent folders, and trust its go.sum instead of the database.
+    writeFileSync(path.join(this.#scratch, 'go.mod'), 'module scratch\n')
+  }
+
+  /**
+   * Adds the public modules that `file`, in the submission at `root`, depends on. Only Maelstrom's library is downloaded.
+   * Others must be in the teacher's cache, so that a learner can't choose what is fetched with the teacher's credentials.
+   */
+  async addDependencies(file: string, root: string): Promise<void> {
+    const folder = findModuleRoot(path.dirname(file))
+    if (folder === '' || !isWithin(root, folder)) return
+    const required = listModules(path.join(folder, 'go.mod'))
+    const library = required.find((module) => module.startsWith(`${maelstromLibrary}@`))
+    const downloaded = listModules(path.join(folder, 'go.sum')).filter((module) =>
+      ['info', 'mod', 'zip'].every((type) =>
+        existsSync(getDownloadPath(this.#teacher.GOMODCACHE, module, type)),
+      ),
+    )
+    for (const module of library === undefined ? downloaded : [library, ...downloaded]) {
+      if (!this.#additions.has(module)) this.#additions.set(module, this.#add(module))
+      await this.#additions.get(module)
+    }
+  }
+
+  async #add(module: string): Promise<void> {
+    const isExtracted = existsSync(path.join(this.folder, escapeCapitals(module)))
+    if (isExtracted && !existsSync(getDownloadPath(this.folder, module, 'partial'))) return
+    // Go stores some of a module's files before it verifies them, so the first copy is out of submissions' reach.
+    const staging = path.join(this.#scratch, 'staging')
+    try {
+      await this.#copyVerified(module, this.#teacher.GOMODCACHE, staging)
+      await this.#copyVerified(module, staging, this.folder)
+    } catch {
+      // The build reports the module as missing. Go's reason would tell the learner what the teacher's cache holds.
+    }
+  }
+
+  /** Copies between two module caches. Overrides every setting that could exempt a module from verification. */
+  async #copyVerified(module: string, source: string, target: string): Promise<void> {
+    // GOPROXY is a list with these separators.
+    const sourceUrl = pathToFileURL(path.join(source, 'cache/download')).href.replace(
+      /[,|]/g,
+      encodeURIComponent,
+    )
+    const env = {
+      GO111MODULE: 'on',
+      GOFLAGS: '-modcacherw',
+      GOMODCACHE: target,
+      GONOPROXY: 'none',
+      GONOSUMDB: 'none',
+      GOPATH: path.join(this.#scratch, 'gopath'),
+      // The teacher's proxy may be the only route to Maelstrom's library and the database. It can't forge a signature.
+      GOPROXY: `${sourceUrl},${this.#teacher.GOPROXY}`,
+      GOSUMDB: 'sum.golang.org',
+      GOTOOLCHAIN: 'local',
+      GOWORK: 'off',
+    }
+    await go(['mod', 'download', module], this.#scratch, env, { timeoutMs: downloadTimeoutMs })
+  }
+}
+
+/** The modules that a go.mod or go.sum names, as in "example.com/lib@v1.0.0". */
+function listModules(file: string): string[] {
+  try {
+    const matches = readBounded(file)
+      .toString()
+      .matchAll(/(?<!\S)(\w[\w.~/-]{0,200})[ \t]+(v\d[\w.+-]{0,100})/g)
+    return [...new Set([...matches].map(([, name, version]) => `${name}@${version}`))]
+  } catch {
+    // The build explains a missing or unreadable file.
+    return []
+  }
+}
+
+function getDownloadPath(cache: string, module: string, type: string): string {
+  return path.join(cache, 'cache/download', `${escapeCapitals(module).replace('@', '/@v/')}.${type}`)
+}
+
+/** Go's spelling of a module on disk, for file systems that ignore case. */
+function escapeCapitals(module: string): string {
+  return module.replace(/[A-Z]/g, (letter) => `!${letter.toLowerCase()}`)
+}
