@@ -1,27 +1,49 @@
 import { UserError } from '../../../common/user-error.ts'
 import type { ClassManifest } from '../records/records.ts'
-import { readCsvRows } from './mapping.ts'
+import { readPrintableRows } from './mapping.ts'
 
-/** Reads Moodle's grading worksheets, whose headings depend on the language. Throws a UserError if one is unusable. */
+// Moodle translates a worksheet's headings.
+const emailHeading = /^[^@]*(mail|correo|courriel)[^@]*$/i
+const identifierHeading = /^identifi(er|ant|cador|cativo|catie)$/i
+
+/** Reads Moodle's grading worksheets. Throws a UserError if one is unusable. */
 export function readWorksheets(files: string[]): ClassManifest['emails'] {
-  const rows = files.flatMap((file) => {
-    const [headings = [], ...participants] = readCsvRows(file)
-    // Learners choose their names, so a name that looks like an address must not be taken for one.
-    const column = headings.findIndex((heading) => /mail|correo|courriel/i.test(heading))
-    const seen = new Set<string>()
-    return participants.map((row) => {
-      const [id] = /\d+$/.exec(row[0] ?? '') ?? []
-      const email = row[column]?.toLowerCase()
-      if (id && email?.includes('@') && !seen.has(email)) {
-        seen.add(email)
-        return [`moodle:${id}`, email]
-      }
-      throw new UserError(
-        'no-worksheet',
-        `${file} should have an "Identifier" and a unique "Email address" in each row, ` +
-          `as in "Participant 101,ada@example.edu", but has "${row.join()}".`,
-      )
-    })
+  return Object.fromEntries(files.flatMap(readWorksheet))
+}
+
+function readWorksheet(file: string): [string, string][] {
+  function reject(problem: string): never {
+    throw new UserError('no-worksheet', `Can't use ${file} as a Moodle grading worksheet: ${problem}`)
+  }
+  const table = readPrintableRows(file)
+  if (table.length === 0) reject("it's empty. Download it again.")
+  const header =
+    table.find(
+      ({ cells }) => cells.filter(Boolean).length > 1 && cells.some((cell) => emailHeading.test(cell)),
+    ) ?? reject('expected a header with the columns "Identifier" and "Email address".')
+  const rows = table.slice(table.indexOf(header) + 1)
+  if (rows.length === 0)
+    reject("it lists no learners. Clear the grading table's filters, and download it again.")
+
+  const findColumn = (pattern: RegExp): number | undefined =>
+    [...header.cells.keys()].find((column) => pattern.test(header.cells[column] ?? ''))
+  // In a language that we don't know, the identifier must be where Moodle puts it.
+  const idColumn = findColumn(identifierHeading) ?? findColumn(/^id$/i) ?? 0
+  // Learners choose their names, so a name that looks like an address must not be taken for one.
+  const emailColumn = header.cells.findIndex((cell) => emailHeading.test(cell))
+  const seen = new Set<string>()
+  return rows.map(({ number, cells }) => {
+    const read = (column: number, pattern: RegExp, example: string): string => {
+      const cell = cells[column] ?? ''
+      const value = pattern.exec(cell.toLowerCase())?.[1]
+      const problem = `row ${number} has "${cell}" under "${header.cells[column]}"`
+      if (value === undefined) reject(`${problem}. Expected ${example}.`)
+      if (seen.has(value)) reject(`${problem}, and so does an earlier row. Keep one row for each learner.`)
+      seen.add(value)
+      return value
+    }
+    const id = read(idColumn, /^\D*(\d+)$/, 'an "Identifier" column, with cells like "Participant 101"')
+    const email = read(emailColumn, /^(.+@.+)$/, 'an email address')
+    return [`moodle:${id}`, email]
   })
-  return Object.fromEntries(rows)
 }
