@@ -1,6 +1,7 @@
 import { compareNaturally, groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
 import { checkIdentities } from './intake/learners.ts'
+import { addWorksheets, checkMoodleIds } from './intake/moodle.ts'
 import type { ClassManifest, ClassTask } from './records/records.ts'
 import { formatShard } from './records/shard.ts'
 
@@ -16,7 +17,7 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
   const entries = groupBy([...(previous?.entries ?? []), ...run.entries], ({ id, name, source }) =>
     JSON.stringify([id, name, source]),
   )
-  const manifest: ClassManifest = {
+  const joined: ClassManifest = {
     ...run,
     tasks: joinTasks([...(previous?.tasks ?? []), ...run.tasks]),
     entries: [...entries.values()].map((same) => ({
@@ -27,8 +28,11 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
     assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
     attempts: previous?.attempts ?? {},
   }
+  const manifest = addWorksheets(joined, previous, run)
   // A shard sees only some of the learners, so the merge checks them.
-  if (run.shard === undefined) checkIdentities(manifest)
+  if (run.shard !== undefined) return manifest
+  checkMoodleIds(manifest, previous)
+  checkIdentities(manifest)
   return manifest
 }
 

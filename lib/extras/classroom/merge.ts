@@ -6,7 +6,7 @@ import { UserError } from '../../common/user-error.ts'
 import { extendManifest, joinTasks } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
 import { getAttemptName } from './records/attempt-name.ts'
-import type { ClassAttempt, ClassManifest } from './records/records.ts'
+import type { ClassAttempt, ClassManifest, Worksheet } from './records/records.ts'
 import { formatShard } from './records/shard.ts'
 import { getAttemptsFolder, manifestFile, type ReportFolder } from './report-folder.ts'
 
@@ -23,8 +23,8 @@ type FinishedShard = {
 export async function mergeShards(
   folders: ReportFolder[],
   target: ReportFolder,
-  { points, emails, signal }: { points: TaskPoints; emails: ClassManifest['emails']; signal: AbortSignal },
-  beforeWriting: (target: ReportFolder) => void,
+  { points, worksheets, signal }: { points: TaskPoints; worksheets: Worksheet[]; signal: AbortSignal },
+  beforeWriting: (target: ReportFolder, next: ClassManifest) => void,
 ): Promise<ClassManifest> {
   if (folders.some(({ path }) => path === target.path))
     reject(
@@ -39,12 +39,12 @@ export async function mergeShards(
 
   const previous = target.readManifest()
   const manifest = applyPoints(
-    extendManifest(previous, joinManifests(shards, first, previous, emails)),
+    extendManifest(previous, joinManifests(shards, first, previous, worksheets)),
     points,
   )
   // The first pass only verifies.
   for await (const _ of readShards(shards, signal));
-  beforeWriting(target)
+  beforeWriting(target, manifest)
   target.begin(manifest)
   for await (const attempt of readShards(shards, signal)) {
     const { source, tasks } = first.shard
@@ -129,7 +129,7 @@ function joinManifests(
   shards: FinishedShard[],
   first: FinishedShard,
   report: ClassManifest | undefined,
-  emails: ClassManifest['emails'],
+  worksheets: Worksheet[],
 ): ClassManifest {
   const manifests = shards.map(({ manifest }) => manifest)
   const leastIsolated = manifests.find(({ isolation }) => isolation === 'processes') ?? first.manifest
@@ -139,7 +139,8 @@ function joinManifests(
     isFinished: false,
     tasks: joinTasks([...manifests, report, first.shard].flatMap((run) => run?.tasks ?? [])),
     entries: manifests.flatMap(({ entries }) => entries),
-    emails: Object.assign({}, ...manifests.map((shard) => shard.emails), report?.emails, emails),
+    emails: Object.assign({}, ...manifests.map((shard) => shard.emails), report?.emails),
+    worksheets: [...manifests.flatMap((shard) => shard.worksheets ?? []), ...worksheets],
     files: manifests.flatMap(({ files }) => files),
   }
 }

@@ -19,7 +19,7 @@ import { type ClassManifest, type ClassTask, reportFormat } from './records/reco
 import { isInShard, type Shard } from './records/shard.ts'
 import { type ReportFolder, transientPrefix } from './report-folder.ts'
 
-export type ClassOptions = Pick<ClassManifest, 'version' | 'isolation' | 'emails' | 'assignments'> & {
+export type ClassOptions = Pick<ClassManifest, 'version' | 'isolation' | 'worksheets' | 'assignments'> & {
   /** The real path of the class folder. */
   folder: string
   layout?: FolderLayout
@@ -82,7 +82,7 @@ export async function planClass(
   const reportTasks = manifest.tasks.map(({ task }) => task)
   return {
     roster,
-    newcomers: listNewcomers(manifest, previous?.entries ?? []),
+    newcomers: listNewcomers(manifest, previous),
     manifest: applyPoints(manifest, options.points),
     learners: learners.map((learner) => ({
       id: learner.id,
@@ -142,7 +142,7 @@ function describeRun(
   settings: ClassTask[],
   options: ClassOptions,
 ): ClassManifest {
-  const { folder, version, isolation, shard, cpuSeconds, mapping, emails } = options
+  const { folder, version, isolation, shard, cpuSeconds, mapping, worksheets } = options
   const source = basename(folder)
   const numbers = settings.map(({ task }) => task)
   // Only one shard lists the files that belong to no learner.
@@ -168,7 +168,8 @@ function describeRun(
       source,
       tasks: numbers,
     })),
-    emails,
+    emails: {},
+    worksheets,
     assignments: options.assignments,
     attempts: {},
     isFinished: false,

@@ -126,8 +126,10 @@ export class ReportFolder {
     for (const id of new Set(entries.map((entry) => entry.id)))
       for (const name of this.listAttempts(id, manifest)) {
         const attempt = this.readAttempt(id, name)
-        if (attempt) history.attempts.push(withholdZero(attempt))
-        else history.damagedTasks.push(name.slice(0, name.indexOf('_')))
+        if (!attempt) history.damagedTasks.push(name.slice(0, name.indexOf('_')))
+        // In another folder, a group may have the same ID, or other members.
+        else if (entries.some((entry) => entry.id === id && entry.source === attempt.source))
+          history.attempts.push(withholdZero(attempt))
       }
     return history
   }

@@ -7,7 +7,8 @@ import { readWorksheets } from '../../../lib/extras/classroom/intake/worksheet.t
 import { createTempDir } from '../../cli/workbench.ts'
 
 const save = (text: string) => join(createTempDir({ 'table.csv': text }), 'table.csv')
-const readEmails = (text: string) => Object.entries(readWorksheets([save(text)]))
+const readEmails = (text: string) =>
+  readWorksheets([save(text)])[0]?.participants.map(({ id, email }) => [id, email])
 const readMap = (text: string) =>
   readMapping(save(text), (name) => requireTask(loadTrack(), name, '.')).map(
     ({ learner, task, file }) => `${learner} ${task.number} ${file}`,
@@ -28,8 +29,8 @@ it.each([
   ['Polish headings', 'Identyfikator,E-mail\nUczestnik 1,a@x\nUczestnik 2,b@x'],
 ])('reads a worksheet with %s', (_, text) => {
   expect(readEmails(text)).toEqual([
-    ['moodle:1', 'a@x'],
-    ['moodle:2', 'b@x'],
+    ['1', 'a@x'],
+    ['2', 'b@x'],
   ])
 })
 

@@ -16,7 +16,7 @@ export function selectResult(
   history: AttemptHistory,
 ): ClassRecord {
   const attempts = history.attempts.filter((attempt) => attempt.task === task)
-  const describeGap = (kind: 'missing' | 'broke', why: string) => ({
+  const describeGap = (kind: 'missing' | 'refused' | 'broke', why: string) => ({
     learner: name,
     task,
     title,
@@ -31,9 +31,13 @@ export function selectResult(
     candidates.push(
       describeGap('broke', `A saved result is missing or was edited. Grade task ${task} again.`),
     )
-  for (const { id, source, tasks } of entries)
+  for (const { id, source, tasks, doubt } of entries)
     if (tasks.includes(task) && !attempts.some((other) => other.learner === id && other.source === source))
-      candidates.push(describeGap('broke', `Grading didn't finish. Grade task ${task} in ${source} again.`))
+      candidates.push(
+        doubt
+          ? describeGap('refused', doubt)
+          : describeGap('broke', `Grading didn't finish. Grade task ${task} in ${source} again.`),
+      )
   return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
 }
 

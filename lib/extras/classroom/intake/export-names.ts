@@ -5,7 +5,7 @@ import type { ClassEntry } from '../records/records.ts'
 /** The parsed name of a top-level file or folder in a class export. */
 export type ExportName = {
   learner: string
-  platform?: 'moodle' | 'canvas'
+  platform?: 'moodle' | 'canvas' | 'anonymous'
   /** The platform's user ID. Absent for cloned repositories and hand-made folders, where names are unique. */
   userId?: string
   /** The file name without the platform's prefix. */
@@ -17,7 +17,7 @@ export type ExportName = {
 }
 
 /** How an export's entries are named. `mixed` is for an export whose learners the report already has. */
-export type NamingScheme = 'moodle' | 'canvas' | 'classroom' | 'plain' | 'mixed'
+export type NamingScheme = 'moodle' | 'canvas' | 'anonymous' | 'classroom' | 'plain' | 'mixed'
 
 /** The teacher's answer, with `--naming`, when the names alone don't say who is who. */
 export type NamingChoice = Extract<NamingScheme, 'canvas' | 'plain'>
@@ -42,7 +42,8 @@ export function detectScheme(
   }
   const inMoodle = names.filter((name) => moodle.test(name))
   if (inMoodle.length === names.length) return 'moodle'
-  const inCanvas = names.filter((name) => canvas.test(name))
+  if (names.every((name) => anonymous.test(name))) return 'anonymous'
+  const inCanvas = names.filter((name) => canvas.test(name) || anonymous.test(name))
   if (!naming && inMoodle.length === 0 && wereReadAsPlain(inCanvas, known)) return 'plain'
   const fitting = new Set(inCanvas.length > inMoodle.length ? inCanvas : inMoodle)
   const misfit = names.find((name) => !fitting.has(name))
@@ -75,7 +76,7 @@ function wereReadAsPlain(names: string[], known: ClassEntry[]): boolean {
  * submissions to one learner, without evidence that they came from Canvas.
  */
 function checkCanvas(names: string[], source: string, known: ClassEntry[]): void {
-  const uploads = names.flatMap((name) => parseExportName(name, true) ?? [])
+  const uploads = names.flatMap((name) => parseExportName(name, 'canvas') ?? [])
   const ids = uploads.map((upload) => identifyLearner(upload).id)
   const earlier = known.filter(({ account }) => account?.platform === 'canvas')
   const varies = (values: string[]) => new Set(values).size > 1
@@ -108,11 +109,19 @@ export function listPhantoms(entries: ClassEntry[]): string[] {
   return [...new Set(entries.flatMap(({ id, name }) => (namesById.get(id) === name ? name : [])))]
 }
 
-/** Recognizes Moodle and Canvas names. A learner can make a name fit both, and `prefersCanvas` then decides. */
-export function parseExportName(name: string, prefersCanvas = false): ExportName | undefined {
-  const platform = moodle.test(name) && !(prefersCanvas && canvas.test(name)) ? 'moodle' : 'canvas'
-  const { learner, userId, upload, attachment, late } = { moodle, canvas }[platform].exec(name)?.groups ?? {}
-  if (learner === undefined || userId === undefined) return undefined
+/** Recognizes Moodle and Canvas names. A learner can make a name fit several, and the folder's `scheme` then decides. */
+export function parseExportName(name: string, scheme?: NamingScheme): ExportName | undefined {
+  const patterns = { moodle, canvas, anonymous }
+  const fitting = (['moodle', 'canvas', 'anonymous'] as const).filter((key) => patterns[key].test(name))
+  const platform = fitting.find((key) => key === scheme) ?? fitting[0]
+  if (platform === undefined) return undefined
+  const {
+    learner = '',
+    userId = 'default',
+    upload,
+    attachment,
+    late,
+  } = patterns[platform].exec(name)?.groups ?? {}
   return {
     learner,
     platform,
@@ -130,6 +139,9 @@ export function identifyLearner({
   userId,
 }: ExportName): Pick<ClassEntry, 'id' | 'account'> {
   if (platform === undefined || userId === undefined) return { id: `name:${learner}` }
+  // These have no user ID, so they have no account for an importer to match.
+  if (platform === 'anonymous') return { id: `anonymous:${userId}` }
+  if (userId === 'default') return { id: `moodle:default:${learner}` }
   if (!/_\d+_/.test(learner)) return { id: `${platform}:${userId}`, account: { platform, id: userId } }
   // The name has two IDs, and one may imitate a classmate's. An uploader can vary everything after the first from file to
   // file, and must not become a new learner, with new limits, each time.
@@ -137,14 +149,19 @@ export function identifyLearner({
   return { id: `unclear:${prefix}` }
 }
 
+/** Moodle's one submission for all the learners who aren't in exactly one group. Its name has no ID. */
+export const isDefaultGroup = ({ id }: ClassEntry): boolean => id.startsWith('moodle:default:')
+
+export const isAnonymous = ({ id }: ClassEntry): boolean => id.startsWith('anonymous:')
+
 /** Canvas renames a second upload of `1.1.ts` to `1.1-1.ts`. */
 export function stripResubmissionSuffix(name: string): string {
   return name.replace(/(?<=.)-\d+(?=\.\w+$)/, '')
 }
 
 /**
- * Classroom 50 clones into `<assignment>_submissions_<time>/<assignment>-<learner>`, and its predecessor's folders are
- * named `<assignment>-submissions`. Returns `<assignment>-`, or ''.
+ * Classroom 50 clones into `<start>_submissions_<time>/<start>-<username>`, where the start is `<classroom>-<assignment>`.
+ * Its predecessor's folders are named `<start>-submissions`. Returns `<start>-`, or ''.
  */
 export function findClassroomPrefix(classFolderName: string, folders: string[] = []): string {
   const [, assignment] = /^(.+)(?:-submissions|_submissions_[\dT_]+)$/.exec(classFolderName) ?? []
@@ -163,7 +180,11 @@ export function formatFileName(name: Buffer): string {
 
 // Learners choose their display name and their file names, and either can imitate a classmate's prefix. Moodle's last
 // marker is the real one unless a file name imitates it, and then the uploader's own prefix stays in `learner`.
-const moodle = /^(?<learner>.+)_(?<userId>\d+)_assignsubmission_[a-z]*_?(?<upload>.*)$/
+const moodle =
+  /^(?<learner>.+(?=_\d+_assignsubmission_)|[^_]+)(?:_(?<userId>\d+))?_assignsubmission_[a-z]*_?(?<upload>.*)$/
+// Canvas's anonymous grading replaces the name and the user ID with five base-58 characters.
+const anonymous =
+  /^(?<late>LATE_)?(?<learner>anon_(?<userId>[A-Za-z\d]{5}))_(?:(?<attachment>\d+)_(?<upload>.+)|(?:text|link)\.html)$/
 // Canvas file names often contain numbers, so this takes the first marker.
 const canvas =
   /^(?<learner>(?:(?!_\d+_).)+?)(?<late>_late)?_(?<userId>\d+)_(?:(?<attachment>\d+)_(?<upload>.+)|(?:text|link)\.html)$/i

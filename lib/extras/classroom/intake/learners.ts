@@ -2,11 +2,14 @@ import { compareNaturally, groupBy } from '../../../common/collections.ts'
 import { quoteForShell } from '../../../common/quote-for-shell.ts'
 import { UserError } from '../../../common/user-error.ts'
 import type { ClassEntry, ClassManifest } from '../records/records.ts'
+import { isAnonymous } from './export-names.ts'
+import { type LearnerEntry, resolveEntries } from './moodle.ts'
 
 /** A row of the gradebook. `name` is unique in the report, but is only a label: it changes when a namesake arrives. */
 export type ClassLearner = Pick<ClassEntry, 'name' | 'account'> & {
+  /** Sorted, and shared with no other row. A row keeps them as the report grows, except for `listRetiredIds`. */
   ids: string[]
-  entries: [ClassEntry, ...ClassEntry[]]
+  entries: [LearnerEntry, ...LearnerEntry[]]
 }
 
 /** Sorted by name. The result doesn't depend on the order of the manifest's entries. */
@@ -18,12 +21,18 @@ export function listLearners(manifest: ClassManifest): ClassLearner[] {
  * Lists the learners that this run adds to an existing report.
  * Names can't show that a new row is a returning learner, so the teacher must see each row that a later run adds.
  */
-export function listNewcomers(manifest: ClassManifest, known: ClassEntry[]): string[] {
-  if (known.length === 0) return []
-  const knownIds = new Set(known.map(({ id }) => id))
-  return listLearners(manifest).flatMap(({ name, entries }) =>
-    entries.some(({ id }) => knownIds.has(id)) ? [] : name,
-  )
+export function listNewcomers(manifest: ClassManifest, previous: ClassManifest | undefined): string[] {
+  if (!previous?.entries.length) return []
+  const knownIds = new Set(resolveEntries(previous).map(({ ownId }) => ownId))
+  return listLearners(manifest).flatMap(({ name, ids }) => (ids.some((id) => knownIds.has(id)) ? [] : name))
+}
+
+/** The IDs that no longer stand for the same row, because a worksheet has shown who is in a group. */
+export function listRetiredIds(previous: ClassManifest, next: ClassManifest): Set<string> {
+  const getKey = ({ ownId, role, source }: LearnerEntry): string =>
+    role === 'member' ? ownId : `${source}/${ownId}`
+  const kept = new Set(resolveEntries(next).map(getKey))
+  return new Set(resolveEntries(previous).flatMap((entry) => (kept.has(getKey(entry)) ? [] : entry.ownId)))
 }
 
 /** A name that `parseExportName` reads as this learner's. */
@@ -34,34 +43,56 @@ function suggestName({ name, account }: ClassEntry): string {
 }
 
 /** A learner who has several Moodle IDs gets the highest, which is the newest. */
-function groupEntries({ entries, emails, assignments = [] }: ClassManifest): ClassLearner[] {
-  // An assignment's prefix applies to the whole report, whichever folder a repository arrives in.
-  const prefixes = [
-    ...new Set([...assignments.map((name) => `${name}-`), ...entries.map(({ prefix }) => prefix)]),
-  ].sort((a, b) => b.length - a.length)
-  const sorted = entries
+function groupEntries(manifest: ClassManifest): ClassLearner[] {
+  const prefixes = listPrefixes(manifest)
+  const sorted = resolveEntries(manifest)
     .map((entry) => {
       if (!hasPlainName(entry) || entry.prefix !== '') return entry
       const prefix = prefixes.find((start) => entry.name.startsWith(start) && entry.name !== start)
       return { ...entry, name: entry.name.slice(prefix?.length) }
     })
-    .sort((a, b) => compareNaturally(`${b.id} ${b.name}`, `${a.id} ${a.name}`))
-  const identify = (entry: ClassEntry) =>
-    hasPlainName(entry) ? `name:${entry.name}` : (emails[entry.id] ?? entry.id)
+    .sort((a, b) => compareNaturally(getSortKey(b), getSortKey(a)))
+  const identify = (entry: LearnerEntry) =>
+    hasPlainName(entry) ? `name:${entry.name}` : (entry.email ?? entry.ownId)
   return [...groupBy(sorted, identify).values()]
     .map((entries) => ({
       name: entries[0].name,
       account: entries[0].account,
-      ids: [...new Set(entries.map(({ id }) => id))].sort(),
+      ids: [...new Set(entries.map(({ ownId }) => ownId))].sort(),
       entries,
     }))
     .reverse()
 }
 
+const getSortKey = ({ account, ownId, name }: LearnerEntry): string =>
+  `${account ? `${account.platform}:${account.id}` : ownId} ${name}`
+
+/**
+ * The starts of repository names, longest first. Each applies to the whole report, whichever folder a repository arrives
+ * in. Classroom 50 puts the classroom before the assignment, and we take that from a folder where most names share it.
+ */
+function listPrefixes({ entries, assignments = [] }: ClassManifest): string[] {
+  const starts = assignments.flatMap((name) => [`${name}-`, `${name.toLowerCase()}-`])
+  const findClassroom = ({ prefix, name }: ClassEntry): string => {
+    const positions = starts.map((start) => `-${prefix}${name}`.indexOf(`-${start}`)).filter((at) => at >= 0)
+    return positions.length === 0 ? '' : (prefix + name).slice(0, Math.min(...positions))
+  }
+  const classrooms = [...groupBy(entries.filter(hasPlainName), ({ source }) => source).values()].flatMap(
+    (folder) =>
+      [...groupBy(folder, findClassroom)].flatMap(([name, { length }]) =>
+        length > folder.length / 2 ? name : [],
+      ),
+  )
+  const prefixes = ['', ...classrooms].flatMap((classroom) => starts.map((start) => classroom + start))
+  return [...new Set([...prefixes, ...entries.map(({ prefix }) => prefix)])].sort(
+    (a, b) => b.length - a.length,
+  )
+}
+
 const hasPlainName = ({ id }: ClassEntry) => id.startsWith('name:')
 
-export const hasPermanentId = ({ id, account }: ClassEntry, { emails }: ClassManifest) =>
-  account?.platform === 'canvas' || id in emails
+export const hasPermanentId = ({ account, email }: LearnerEntry): boolean =>
+  account?.platform === 'canvas' || email !== undefined
 
 /** A browser numbers a second download, and Blackboard dates each attempt. */
 export const removeCopySuffix = (name: string) => name.replace(/ ?\(\d+\)$|_attempt_\d{4}-.*/, '')
@@ -83,12 +114,15 @@ export function assignUniqueNames<Named extends Pick<ClassEntry, 'name' | 'accou
 
 /** Throws a UserError if the IDs don't say whether two submissions are from the same person. */
 export function checkIdentities(manifest: ClassManifest): void {
+  checkAnonymous(manifest.entries)
   // A learner can make their own ID unclear, and that must not stop the class's run.
-  const learners = groupEntries(manifest).filter(({ entries }) => !entries[0].id.startsWith('unclear:'))
+  const learners = groupEntries(manifest).filter(
+    ({ entries }) => !entries[0].id.startsWith('unclear:') && entries[0].role !== 'group',
+  )
   checkAssignments(learners.filter(({ entries }) => hasPlainName(entries[0])))
-  const areDistinct = (a: ClassEntry, b: ClassEntry) =>
-    (hasPermanentId(a, manifest) && hasPermanentId(b, manifest)) ||
-    (shareTask(a, b) && (a.source === b.source || a.account?.platform === b.account?.platform))
+  const areDistinct = (a: LearnerEntry, b: LearnerEntry) =>
+    (hasPermanentId(a) && hasPermanentId(b)) ||
+    (shareTask(a, b) && (a.source === b.source || mayShareAssignment(a, b)))
   for (const namesakes of groupBy(learners, ({ name }) => name).values())
     for (const [{ entries: a }, { entries: b }] of listPairs(namesakes)) {
       if (a.some((one) => b.some((other) => areDistinct(one, other)))) continue
@@ -102,12 +136,37 @@ export function checkIdentities(manifest: ClassManifest): void {
     }
   for (const { entries } of learners)
     for (const [a, b] of listPairs(entries))
-      if (a.account?.platform === 'moodle' && a.id === b.id && a.name !== b.name && !shareTask(a, b))
+      if (
+        a.account?.platform === 'moodle' &&
+        !a.role &&
+        a.ownId === b.ownId &&
+        a.name !== b.name &&
+        !shareTask(a, b)
+      )
         throw describeAmbiguity(
           a,
           b,
           'If they are, give the new submission the earlier name. Otherwise, choose another folder with --report.',
         )
+}
+
+/** A worksheet that lists only one of two learners shows that their assignments differ. */
+const mayShareAssignment = (a: LearnerEntry, b: LearnerEntry): boolean =>
+  a.account?.platform === b.account?.platform && hasPermanentId(a) === hasPermanentId(b)
+
+/** Canvas's anonymous IDs change with each assignment, so they can't be matched with any other IDs. */
+function checkAnonymous(entries: ClassEntry[]): void {
+  const anonymous = entries.find(isAnonymous)
+  if (anonymous === undefined) return
+  const other = entries.find(
+    (entry) => entry.source !== anonymous.source && !(isAnonymous(entry) && shareTask(entry, anonymous)),
+  )
+  if (other)
+    throw new UserError(
+      'ambiguous-learner',
+      `Can't match the learners in ${anonymous.source} with those in ${other.source}, so the report is unchanged. ` +
+        "Canvas's anonymous IDs change with each assignment. Give an anonymous assignment its own folder with --report.",
+    )
 }
 
 /**

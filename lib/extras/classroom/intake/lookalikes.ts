@@ -1,6 +1,7 @@
 import { groupBy } from '../../../common/collections.ts'
-import type { ClassEntry, ClassManifest } from '../records/records.ts'
+import type { ClassManifest } from '../records/records.ts'
 import { type ClassLearner, hasPermanentId, listLearners, removeCopySuffix } from './learners.ts'
+import type { LearnerEntry } from './moodle.ts'
 
 /**
  * Pairs of gradebook rows that may be one person: their names have the same words, or one adds words to the other.
@@ -12,8 +13,8 @@ export function listLookalikes(manifest: ClassManifest): string[][] {
     rows.flatMap(({ learner, words }) => listKeys(words).map((key) => ({ learner, key }))),
     ({ key }) => key,
   )
-  const areDistinct = (a: ClassEntry, b: ClassEntry) =>
-    (hasPermanentId(a, manifest) && hasPermanentId(b, manifest)) ||
+  const areDistinct = (a: LearnerEntry, b: LearnerEntry) =>
+    (hasPermanentId(a) && hasPermanentId(b)) ||
     (a.account !== undefined && b.account !== undefined && a.source === b.source)
   const mayBeSame = (a: ClassLearner, b: ClassLearner) =>
     a !== b && !a.entries.some((one) => b.entries.some((other) => areDistinct(one, other)))

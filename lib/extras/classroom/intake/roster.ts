@@ -78,7 +78,7 @@ export function readRoster(
   const learners = new Map<string, RosterEntry>()
   for (const { path, location, stats } of entries) {
     const isFolder = stats.isDirectory()
-    const exported = scheme === 'plain' ? undefined : parseExportName(path, scheme === 'canvas')
+    const exported = scheme === 'plain' ? undefined : parseExportName(path, scheme)
     const learner = isFolder ? path.slice(prefix.length) : stripExtension(path)
     const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
     const identity = identifyLearner(upload)

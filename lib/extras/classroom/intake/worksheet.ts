@@ -1,17 +1,22 @@
+import { basename } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
-import type { ClassManifest } from '../records/records.ts'
-import { readPrintableRows } from './mapping.ts'
+import type { Participant, Worksheet } from '../records/records.ts'
+import { isGarbled, readPrintableRows } from './mapping.ts'
 
 // Moodle translates a worksheet's headings.
 const emailHeading = /^[^@]*(mail|correo|courriel)[^@]*$/i
 const identifierHeading = /^identifi(er|ant|cador|cativo|catie)$/i
+const nameHeading =
+  /^(full name|vollständiger name|nom complet|nombre completo|nome completo|volledige naam|name)$/i
+const groupHeading =
+  /^(group|groupe|groep|gruppe|gruppo|grupp|grupo|grupa|grup|skupina|ryhmä|csoport|группа|グループ)$/i
 
 /** Reads Moodle's grading worksheets. Throws a UserError if one is unusable. */
-export function readWorksheets(files: string[]): ClassManifest['emails'] {
-  return Object.fromEntries(files.flatMap(readWorksheet))
+export function readWorksheets(files: string[]): Worksheet[] {
+  return files.map(readWorksheet)
 }
 
-function readWorksheet(file: string): [string, string][] {
+function readWorksheet(file: string): Worksheet {
   function reject(problem: string): never {
     throw new UserError('no-worksheet', `Can't use ${file} as a Moodle grading worksheet: ${problem}`)
   }
@@ -31,8 +36,10 @@ function readWorksheet(file: string): [string, string][] {
   const idColumn = findColumn(identifierHeading) ?? findColumn(/^id$/i) ?? 0
   // Learners choose their names, so a name that looks like an address must not be taken for one.
   const emailColumn = header.cells.findIndex((cell) => emailHeading.test(cell))
+  const nameColumn = findColumn(nameHeading) ?? (idColumn === 0 && emailColumn === 2 ? 1 : -1)
+  const groupColumn = findColumn(groupHeading) ?? -1
   const seen = new Set<string>()
-  return rows.map(({ number, cells }) => {
+  const participants = rows.map(({ number, cells }): Participant => {
     const read = (column: number, pattern: RegExp, example: string): string => {
       const cell = cells[column] ?? ''
       const value = pattern.exec(cell.toLowerCase())?.[1]
@@ -44,6 +51,17 @@ function readWorksheet(file: string): [string, string][] {
     }
     const id = read(idColumn, /^\D*(\d+)$/, 'an "Identifier" column, with cells like "Participant 101"')
     const email = read(emailColumn, /^(.+@.+)$/, 'an email address')
-    return [`moodle:${id}`, email]
+    const name = cells[nameColumn] ?? ''
+    const group = cells[groupColumn] ?? ''
+    if (group !== '' && isGarbled(name + group))
+      reject(`row ${number} isn't UTF-8 text. Save it as CSV UTF-8.`)
+    return {
+      id,
+      identifier: cells[idColumn] ?? '',
+      name: name === '' || isGarbled(name) ? undefined : name,
+      email,
+      groups: group === '' ? [] : [group],
+    }
   })
+  return { name: basename(file), participants, sources: [] }
 }

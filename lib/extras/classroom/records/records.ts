@@ -86,6 +86,26 @@ const entrySchema = z.object({
   tasks: z.array(taskNumberSchema),
 })
 
+const participantSchema = z.object({
+  /** The number in `identifier`. */
+  id: z.string(),
+  /** Such as "Participant 101". */
+  identifier: z.string(),
+  name: z.string().optional(),
+  email: z.string(),
+  /** The learner's group in each download of the worksheet. */
+  groups: z.array(z.string()),
+})
+
+/** Moodle's grading worksheet for one assignment. */
+const worksheetSchema = z.object({
+  /** The name of the file that it was first read from. */
+  name: z.string(),
+  participants: z.array(participantSchema),
+  /** The class folders whose group submissions are for this assignment. */
+  sources: z.array(z.string()),
+})
+
 const taskSchema = z.object({
   task: taskNumberSchema,
   title: z.string(),
@@ -109,7 +129,7 @@ const shardSchema = z.object({
 
 /**
  * Describes a report folder.
- * `tasks`, `entries`, `emails` and `attempts` include earlier runs, and the other fields describe the latest.
+ * `tasks`, `entries`, `emails`, `worksheets` and `attempts` include earlier runs, and the other fields describe the latest.
  */
 export const manifestSchema = z.object({
   format: z.literal(reportFormat),
@@ -121,6 +141,7 @@ export const manifestSchema = z.object({
   entries: z.array(entrySchema),
   /** The email address for each Moodle `id`, from `--worksheet`. */
   emails: z.record(z.string(), z.string()),
+  worksheets: z.array(worksheetSchema).optional(),
   /** The Classroom assignments that any run named with `--assignment`. */
   assignments: z.array(z.string()).optional(),
   /** The files to report as skipped, unless a record lists them as an input. `learner` is an `id`. */
@@ -139,5 +160,7 @@ export type ClassRecord = Pick<ClassAttempt, 'learner' | 'task' | 'title' | 'inp
 export type ClassOutcome = ClassRecord['outcome']
 /** A learner's appearance in one class folder. */
 export type ClassEntry = z.infer<typeof entrySchema>
+export type Participant = z.infer<typeof participantSchema>
+export type Worksheet = z.infer<typeof worksheetSchema>
 export type ClassTask = z.infer<typeof taskSchema>
 export type ClassManifest = z.infer<typeof manifestSchema>

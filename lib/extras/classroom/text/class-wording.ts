@@ -56,6 +56,7 @@ export const isolationText: Record<ClassOverview['isolation'], string> = {
 export const schemeText: Record<NamingScheme, string> = {
   moodle: 'Moodle',
   canvas: 'Canvas',
+  anonymous: 'Canvas, anonymous',
   classroom: 'Classroom',
   plain: 'one file or folder per learner',
   mixed: 'mixed, as already in the report',

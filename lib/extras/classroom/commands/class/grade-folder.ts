@@ -42,7 +42,7 @@ export async function gradeIntoReport(
     folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.flatMap((name) => requireTasks(track, name, cwd)),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
-    emails: readWorksheets(worksheets.map((file) => resolve(cwd, file))),
+    worksheets: readWorksheets(worksheets.map((file) => resolve(cwd, file))),
     assignments: options.assignments,
     naming: options.naming,
     points: parsePoints(points, findTask),
@@ -58,7 +58,7 @@ export async function gradeIntoReport(
     version,
   })
   checkIsolation(isolation, !options.noRequireIsolation, context)
-  keepEdits(report)
+  keepEdits(report, manifest)
   report.begin(manifest)
   if (layout === 'class')
     context.print(

@@ -1,21 +1,37 @@
+import { UserError } from '../../../../common/user-error.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
 import { buildGradebookRow } from '../../gradebook/gradebook.ts'
 import { selectResult } from '../../gradebook/policy.ts'
 import type { TypedCell } from '../../gradebook/typed-cells.ts'
-import { listLearners } from '../../intake/learners.ts'
+import { listLearners, listRetiredIds } from '../../intake/learners.ts'
 import { readEdits } from '../../read-edits.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import type { ReportFolder } from '../../report-folder.ts'
 import { renderGradebookCsv } from '../../text/class-files.ts'
 
 /** Saves what the teacher typed into the gradebook. Call this before adding attempts, so that those count as later ones. */
-export function keepEdits(folder: ReportFolder): void {
+export function keepEdits(folder: ReportFolder, next: ClassManifest): void {
   const manifest = folder.readManifest()
   if (manifest === undefined) return
   const { typed, isStamped } = readEdits(folder, manifest)
+  const retired = listRetiredIds(manifest, next)
+  const learners = listLearners(manifest)
+  for (const learner of learners)
+    for (const { column, value } of typed.list(learner).filter((cell) => retired.has(cell.learner)))
+      throw new UserError(
+        'typed-for-group',
+        `The worksheet replaces the row of ${learner.name} with the rows of a group's members, ` +
+          `but you typed "${value}" there, under ${column}, so the report is unchanged. ` +
+          "Clear that cell, run the command again, and type it into the members' rows.",
+      )
   folder.saveTypedCells(typed)
-  if (isStamped) return
-  const rows = listLearners(manifest).map((learner) => {
+  // The run may rename or replace rows. The others can be read with either manifest, even if it's interrupted.
+  const nextNames = new Map(listLearners(next).flatMap(({ name, ids }) => ids.map((id) => [id, name])))
+  const remaining = learners.filter(({ name, ids }) =>
+    ids.every((id) => !retired.has(id) && nextNames.get(id) === name),
+  )
+  if (isStamped && remaining.length === learners.length) return
+  const rows = remaining.map((learner) => {
     const history = folder.readHistory(learner, manifest)
     const records = manifest.tasks.map((task) => selectResult(learner, task, history))
     return buildGradebookRow(learner, manifest.tasks, records, typed)

@@ -39,9 +39,9 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   const track = loadTrack()
   const points = parsePoints(pointValues, (name) => requireTask(track, name, cwd))
   const shards = args.map((name) => new ReportFolder(resolveSymlinks(resolve(cwd, name))))
-  const emails = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
+  const sheets = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
   const report = await openReport(context, reportName)
-  const manifest = await mergeShards(shards, report, { points, emails, signal }, keepEdits)
+  const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, keepEdits)
   const shardEdits = shards.flatMap(readShardEdits)
   for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits))
     context.notify(
