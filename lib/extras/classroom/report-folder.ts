@@ -20,6 +20,7 @@ import {
   type ClassManifest,
   manifestSchema,
   reportFormat,
+  type Worksheet,
 } from './records/records.ts'
 import { upgradeReportFile } from './upgrade-report.ts'
 
@@ -260,13 +261,24 @@ function toFileName(learner: string): string {
   return `${slug.slice(0, 60) || 'learner'}-${sha256(learner).slice(0, 20)}`
 }
 
+/** Names the file for Moodle to import after its worksheet. A shard has only some of the grades, so it has none. */
+export function listMoodleFiles({ worksheets = [], shard }: ClassManifest): Map<Worksheet, string> {
+  // A new worksheet goes last, so each keeps its number.
+  return new Map(
+    worksheets.flatMap((sheet, index) => {
+      const stem = sheet.name.replace(/\.\w+$/, '').replace(/[^\p{L}\d.]+/gu, '-')
+      return shard || !sheet.headings ? [] : [[sheet, `moodle-${index + 1}-${stem.slice(0, 60)}.csv`]]
+    }),
+  )
+}
+
 function listOutputs(manifest: ClassManifest): Set<string> {
   const learners = listLearners(manifest)
   const pages = [
     ...learners.map(({ name }) => pageFile(name)),
     ...listResultsPages(learners).map(({ file }) => file),
   ]
-  return new Set([manifestFile, ...summaryFiles, ...pages])
+  return new Set([manifestFile, ...summaryFiles, ...pages, ...listMoodleFiles(manifest).values()])
 }
 
 const sha256 = (data: string) => createHash('sha256').update(data).digest('hex')

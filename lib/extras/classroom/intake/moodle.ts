@@ -187,6 +187,8 @@ function addWorksheet(worksheets: Worksheet[], sheet: Worksheet): Worksheet {
     name: later.name ?? earlier.name,
     groups: [...new Set([...earlier.groups, ...later.groups])],
   }))
+  known.headings = sheet.headings ?? known.headings
+  known.maxGrade = sheet.maxGrade ?? known.maxGrade
   known.sources = [...new Set([...known.sources, ...sheet.sources])]
   return known
 }

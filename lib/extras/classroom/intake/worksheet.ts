@@ -10,6 +10,7 @@ const nameHeading =
   /^(full name|vollständiger name|nom complet|nombre completo|nome completo|volledige naam|name)$/i
 const groupHeading =
   /^(group|groupe|groep|gruppe|gruppo|grupp|grupo|grupa|grup|skupina|ryhmä|csoport|группа|グループ)$/i
+const maximumHeading = /m[aáà]x|maks|massim|bestwertung/i
 
 /** Reads Moodle's grading worksheets. Throws a UserError if one is unusable. */
 export function readWorksheets(files: string[]): Worksheet[] {
@@ -38,6 +39,7 @@ function readWorksheet(file: string): Worksheet {
   const emailColumn = header.cells.findIndex((cell) => emailHeading.test(cell))
   const nameColumn = findColumn(nameHeading) ?? (idColumn === 0 && emailColumn === 2 ? 1 : -1)
   const groupColumn = findColumn(groupHeading) ?? -1
+  const { headings, modifiedColumn } = findImportColumns(header.cells, idColumn)
   const seen = new Set<string>()
   const participants = rows.map(({ number, cells }): Participant => {
     const read = (column: number, pattern: RegExp, example: string): string => {
@@ -61,7 +63,30 @@ function readWorksheet(file: string): Worksheet {
       name: name === '' || isGarbled(name) ? undefined : name,
       email,
       groups: group === '' ? [] : [group],
+      modified: cells[modifiedColumn]?.replace(/^['\s]*-$/, '') ?? '',
     }
   })
-  return { name: basename(file), participants, sources: [] }
+  const maximum = rows[0]?.cells[findColumn(maximumHeading) ?? -1] ?? ''
+  const maxGrade = /^\d+([.,]\d+)?$/.test(maximum) ? Number(maximum.replace(',', '.')) : undefined
+  return { name: basename(file), participants, sources: [], headings, maxGrade }
+}
+
+type ImportColumns = Pick<Worksheet, 'headings'> & { modifiedColumn: number }
+
+/** Finds the columns that Moodle's importer needs. In many languages, the date's heading ends with the grade's, in parentheses. */
+function findImportColumns(cells: string[], idColumn: number): ImportColumns {
+  const lowered = cells.map((cell) => cell.toLowerCase())
+  if (lowered[idColumn] === 'identifier' && lowered.includes('grade'))
+    return {
+      headings: ['Identifier', 'Grade', 'Last modified (grade)'],
+      modifiedColumn: lowered.indexOf('last modified (grade)'),
+    }
+  const findDate = (heading: string): number => lowered.findIndex((cell) => cell.endsWith(`(${heading})`))
+  const gradeColumn = lowered.findIndex((heading) => findDate(heading) >= 0)
+  const modifiedColumn = findDate(lowered[gradeColumn] ?? '')
+  const headings = [idColumn, gradeColumn, modifiedColumn].map((column) => cells[column] ?? '')
+  return {
+    headings: headings.every((cell) => cell && !isGarbled(cell)) ? headings : undefined,
+    modifiedColumn,
+  }
 }

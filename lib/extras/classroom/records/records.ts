@@ -95,6 +95,8 @@ const participantSchema = z.object({
   email: z.string(),
   /** The learner's group in each download of the worksheet. */
   groups: z.array(z.string()),
+  /** When the grade last changed in Moodle, which won't replace a newer one. */
+  modified: z.string(),
 })
 
 /** Moodle's grading worksheet for one assignment. */
@@ -104,6 +106,11 @@ const worksheetSchema = z.object({
   participants: z.array(participantSchema),
   /** The class folders whose group submissions are for this assignment. */
   sources: z.array(z.string()),
+  /** "Identifier", "Grade" and "Last modified (grade)" in the site's language, if we found them. */
+  headings: z.array(z.string()).optional(),
+  maxGrade: z.number().optional(),
+  /** The hash of the file that we last wrote for Moodle to import. */
+  checksum: z.string().optional(),
 })
 
 const taskSchema = z.object({

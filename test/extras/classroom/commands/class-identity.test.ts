@@ -206,3 +206,53 @@ it.each([
   await grade(`${first} --task 0.1`, `${second} --task 1.1 --assignment hw1 hw2`)
   expect(rows()).toEqual(['ada,,,', 'x-hw2-ada,,0,'])
 })
+
+// Moodle's mod/assign/feedback/offline/importgradeslib.php needs these three headings, and its lib/csvlib.class.php
+// removes a byte order mark.
+describe('the file for Moodle to import', () => {
+  const header = '\uFEFFIdentifier,Grade,Last modified (grade)\n'
+  const read = (cwd: string, name: string) => readFileSync(join(cwd, 'out', name), 'utf8')
+  const term = {
+    'teams/Team A_5_assignsubmission_file/0.1.ts': empty,
+    'teams/Team B_6_assignsubmission_file/0.1.ts': stub,
+    'teams.csv': worksheet('5,Bob,Team B', '6,Ada,Team A'),
+    'solo/Bob_12_assignsubmission_file/1.1.ts': empty,
+    'solo.csv': worksheet('11,Ada', '12,Bob'),
+  }
+
+  it("has its own assignment's points, and follows typed grades without --worksheet", async () => {
+    const { cwd, grade, type } = createClass(term)
+    await grade('teams --task 0.1 --worksheet teams.csv', 'solo --task 1.1 --worksheet solo.csv')
+    expect(read(cwd, 'moodle-1-teams.csv')).toBe(`${header}Participant 5,0,\nParticipant 6,,\n`)
+    expect(read(cwd, 'moodle-2-solo.csv')).toBe(`${header}Participant 11,0,\nParticipant 12,,\n`)
+    type('Ada', '0.5')
+    type('Bob', '2')
+    expect(await grade('solo --task 1.1 --shard 1/1 --report s1', 'merge s1')).toContain('grades above 1')
+    expect(read(cwd, 'moodle-1-teams.csv')).toBe(`${header}Participant 5,,\nParticipant 6,0.5,\n`)
+  })
+
+  it("uses the site's language, and keeps the date of the last grade", async () => {
+    const { cwd, grade } = createClass({
+      'in/Ada_1_assignsubmission_file/0.1.ts': stub,
+      'de.csv':
+        'ID;Vollständiger Name;E-Mail-Adresse;Bewertung;Bestwertung;Zuletzt geändert (Abgabe);Zuletzt geändert (Bewertung)\n' +
+        'Teilnehmer/in1;Ada;ada@example.edu;3,00;10,00;-;Montag, 5. Januar 2026, 09:00',
+    })
+    expect(await grade('in --task 0.1 --worksheet de.csv')).toContain(
+      'add up to 1, but the maximum grade in de.csv is 10',
+    )
+    expect(read(cwd, 'moodle-1-de.csv')).toBe(
+      '\uFEFFID,Bewertung,Zuletzt geändert (Bewertung)\nTeilnehmer/in1,0,"Montag, 5. Januar 2026, 09:00"\n',
+    )
+  })
+
+  it("never overwrites a teacher's file, or an edit", async () => {
+    const { cwd, grade, expectRefusal } = createClass({ ...term, 'out/moodle-2-solo.csv': 'mine' })
+    await grade('teams --task 0.1 --worksheet teams.csv')
+    await expectRefusal('solo --task 1.1 --worksheet solo.csv', 'moodle-2-solo.csv exists')
+    writeFileSync(join(cwd, 'out/moodle-1-teams.csv'), 'edited')
+    const [copy = ''] = /edited-\S+csv/.exec(await grade('teams --task 0.1')) ?? []
+    expect(read(cwd, copy)).toBe('edited')
+    expect(await grade('teams --task 0.1')).toBe('')
+  })
+})

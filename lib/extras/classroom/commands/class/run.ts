@@ -77,7 +77,9 @@ function openReport(
 async function publish(report: ReportFolder, manifest: ClassManifest, context: CliContext): Promise<number> {
   // Each learner's pages become garbage at once, and V8 would let the heap grow to four times the live data.
   setFlagsFromString('--heap-growing-percent=50')
-  const overview = await writeClassReport(report, manifest, context.signal)
+  const overview = await writeClassReport(report, manifest, context.signal, (message) =>
+    context.notify(sanitize(message)),
+  )
   // A large class can have more lines than a call can have arguments.
   for (const line of renderClassOverview(overview, context.style)) context.print(line)
   context.print('', `Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)

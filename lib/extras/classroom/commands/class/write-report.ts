@@ -30,12 +30,14 @@ import {
   renderGradesRows,
   renderSkippedCsv,
 } from '../../text/class-files.ts'
+import { writeMoodleFiles } from './moodle-import.ts'
 
 /** Writes the learners' pages and the teacher's summaries from the saved attempts. The output is deterministic. */
 export async function writeClassReport(
   folder: ReportFolder,
   manifest: ClassManifest,
   signal: AbortSignal,
+  notify: (message: string) => void,
 ): Promise<ClassOverview> {
   const learners = listLearners(manifest)
   const readGradebook = (): string => `${readIfExists(join(folder.path, gradebookFile))}`
@@ -53,10 +55,10 @@ export async function writeClassReport(
   for (const page of listResultsPages(overview.learners))
     folder.write(page.file, renderResultsPage(overview.tasks, page.learners))
   const gradebookCsv = folder.startFile(gradebookFile, renderGradebookCsv(manifest.tasks, gradebook))
-  if (readGradebook() !== before) return writeClassReport(folder, manifest, signal)
+  if (readGradebook() !== before) return writeClassReport(folder, manifest, signal, notify)
   gradebookCsv.commit()
   folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
-  folder.finish(manifest)
+  folder.finish(writeMoodleFiles(folder, manifest, gradebook, notify))
   return overview
 }
 

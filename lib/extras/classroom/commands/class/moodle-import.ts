@@ -1,0 +1,97 @@
+// Writes the files that Moodle's "Upload grading worksheet" takes.
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync, renameSync } from 'node:fs'
+import { join } from 'node:path'
+import { sum } from '../../../../common/collections.ts'
+import { withDiskErrors } from '../../../../course/workspace/disk-error.ts'
+import { defaultPoints, type GradebookRow } from '../../gradebook/gradebook.ts'
+import type { ClassManifest, Worksheet } from '../../records/records.ts'
+import { listMoodleFiles, type ReportFolder } from '../../report-folder.ts'
+import { byteOrderMark, renderCsv } from '../../text/class-files.ts'
+
+/** Writes a file for each worksheet, and returns the manifest with their checksums. */
+export function writeMoodleFiles(
+  folder: ReportFolder,
+  manifest: ClassManifest,
+  gradebook: GradebookRow[],
+  notify: (message: string) => void,
+): ClassManifest {
+  const files = listMoodleFiles(manifest)
+  const worksheets = manifest.worksheets?.map((sheet) => {
+    const file = files.get(sheet)
+    if (file === undefined || sheet.headings === undefined) {
+      if (manifest.shard === undefined)
+        notify(
+          `There is no file to import into Moodle for ${sheet.name}, because its columns "Grade" and ` +
+            '"Last modified (grade)" are missing or unreadable. Download it again in English, and upload the result in English too.',
+        )
+      return sheet
+    }
+    const { maxPoints, grades } = sumPoints(sheet, manifest, gradebook)
+    const { maxGrade = Infinity } = sheet
+    if (maxPoints !== undefined && sheet.maxGrade !== undefined && maxPoints !== maxGrade)
+      notify(
+        `Warning: the tasks in ${file} add up to ${maxPoints}, but the maximum grade in ${sheet.name} is ${maxGrade}. ` +
+          'Set the weights with --points before you import it.',
+      )
+    // Moodle skips a grade that is out of range.
+    const tooHigh = [...grades.values()].filter((grade) => grade > maxGrade).length
+    if (tooHigh > 0) notify(`Warning: ${file} leaves out the grades above ${maxGrade} (${tooHigh} in all).`)
+    // Any other column could reset a learner's feedback to what it was when the worksheet was downloaded.
+    const rows = sheet.participants.map(({ identifier, email, modified }) => {
+      const grade = grades.get(email)
+      return [identifier, grade === undefined || grade > maxGrade ? '' : String(grade), modified]
+    })
+    const text = byteOrderMark + renderCsv([sheet.headings, ...rows])
+    const copy = setAsideEdited(folder, file, [sheet.checksum, sha256(text)])
+    if (copy)
+      notify(
+        `${file} had changed, so it's now ${copy}. For a grade to count in the new file, type it into gradebook.csv.`,
+      )
+    folder.write(file, text)
+    return { ...sheet, checksum: sha256(text) }
+  })
+  return { ...manifest, worksheets }
+}
+
+/** `grades` are by email address, and lack a learner with any blank. `maxPoints` is undefined until a task is graded. */
+type AssignmentPoints = { maxPoints: number | undefined; grades: Map<string, number> }
+
+/** An assignment's tasks are those that its participants' submissions were graded for. */
+function sumPoints(sheet: Worksheet, { tasks }: ClassManifest, gradebook: GradebookRow[]): AssignmentPoints {
+  const ids = new Set(sheet.participants.map(({ id }) => id))
+  const entries = gradebook
+    .flatMap(({ learner }) => learner.entries)
+    .filter(({ account, role, source }) =>
+      role ? sheet.sources.includes(source) : account?.platform === 'moodle' && ids.has(account.id),
+    )
+  const numbers = new Set(entries.flatMap((entry) => entry.tasks))
+  const grades = new Map<string, number>()
+  if (numbers.size === 0) return { maxPoints: undefined, grades }
+  const select = <Item>(items: Item[]): Item[] =>
+    items.filter((_, index) => numbers.has(tasks[index]?.task ?? ''))
+  const total = (amounts: number[]): number => Number(sum(amounts).toFixed(2))
+  for (const { learner, points } of gradebook) {
+    const { email } = learner.entries[0]
+    const amounts = select(points)
+    if (email && amounts.every((amount) => amount !== undefined)) grades.set(email, total(amounts))
+  }
+  return { maxPoints: total(select(tasks).map(({ points = defaultPoints }) => points)), grades }
+}
+
+/** Renames the file unless it has one of our `checksums`, and returns its new name. */
+function setAsideEdited(
+  folder: ReportFolder,
+  file: string,
+  checksums: (string | undefined)[],
+): string | undefined {
+  const path = join(folder.path, file)
+  if (!existsSync(path)) return undefined
+  const checksum = sha256(withDiskErrors(path, () => readFileSync(path)))
+  if (checksums.includes(checksum)) return undefined
+  const copy = `edited-${checksum.slice(0, 8)}-${file}`
+  withDiskErrors(path, () => renameSync(path, join(folder.path, copy)))
+  return copy
+}
+
+const sha256 = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex')
