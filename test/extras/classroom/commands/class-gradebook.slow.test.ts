@@ -7,8 +7,9 @@ import { readTree } from '../../../support/read-tree.ts'
 import { failing, listAttemptFiles, passing, readCsv } from './class-fixtures.ts'
 
 const runClass = (cwd: string, args: string) => runWorkbench(['class', ...args.split(' ')], { cwd })
+/** Leaves out the last column, which records what we wrote. */
 const readGradebook = (cwd: string) =>
-  readCsv(cwd, 'class-report/gradebook.csv').map((row) => Object.values(row).join())
+  readCsv(cwd, 'class-report/gradebook.csv').map((row) => Object.values(row).slice(0, -1).join())
 
 it('gives points for a pass, 0 for a failure or no program, and a blank for no grade', async () => {
   const cwd = createTempDir({
@@ -19,12 +20,7 @@ it('gives points for a pass, 0 for a failure or no program, and a blank for no g
   })
   await runClass(cwd, 'in --task 0.1 --points 0.1=2.5')
   await runClass(cwd, 'moodle --task 0.1')
-  expect(readGradebook(cwd)).toEqual([
-    'Di,4,,0,0,,',
-    'ada,1,,2.5,2.5,yes,0.1',
-    'bob,2,,0,0,no,',
-    'cy,3,,,,no,',
-  ])
+  expect(readGradebook(cwd)).toEqual(['Di,4,,0,0,', 'ada,1,,2.5,2.5,task 0.1', 'bob,2,,0,0,', 'cy,3,,,,'])
 })
 
 it("doesn't take an ID from a file name that imitates a classmate's", async () => {
@@ -59,11 +55,11 @@ it.each([
   await runClass(cwd, 'moodle1 --task 0.1')
   for (const command of [...commands, ...commands]) expect((await runClass(cwd, command)).code).toBe(0)
   expect(readGradebook(cwd)).toEqual([
-    'Mo,6,,,,,,',
-    'kim (1),1,,10,,,yes,0.1',
-    'kim (2),2,,0,,,no,',
-    'lee (3),3,,,0,,no,',
-    'lee (4),4,,0,,,no,',
+    'Mo,6,,,,,',
+    'kim (1),1,,10,,,task 0.1',
+    'kim (2),2,,0,,,',
+    'lee (3),3,,,0,,',
+    'lee (4),4,,0,,,',
   ])
 })
 
@@ -72,10 +68,10 @@ it("keeps last week's grade, but not when its record was edited", async () => {
   await runClass(cwd, 'in')
   const [file = ''] = listAttemptFiles(join(cwd, 'class-report'))
   await runClass(cwd, 'in --task 1.1')
-  expect(readGradebook(cwd)).toEqual(['ada,,,1,0,1,,'])
+  expect(readGradebook(cwd)).toEqual(['ada,,,1,0,1,'])
   appendFileSync(file, ' ')
   expect((await runClass(cwd, 'in --task 1.1')).code).toBe(3)
-  expect(readGradebook(cwd)).toEqual(['ada,,,,0,,,'])
+  expect(readGradebook(cwd)).toEqual(['ada,,,,0,,'])
 })
 
 it.each([
@@ -101,7 +97,7 @@ it('loses no grade to late work, a forgotten seed, or a leftover file in an expo
   writeFileSync(join(cwd, 'in/cy_3_9_0.1.ts'), '')
   await runClass(cwd, 'in --seed 7')
   await runClass(cwd, 'late --task 0.1 --seed 7')
-  expect(readGradebook(cwd)).toEqual(['ada,1,,1,0,1,no,', 'bob,2,,1,0,1,yes,0.1', 'cy,3,,,0,,no,'])
+  expect(readGradebook(cwd)).toEqual(['ada,1,,1,0,1,', 'bob,2,,1,0,1,task 0.1', 'cy,3,,,0,,'])
   for (const folder of ['late', 'in']) {
     await runClass(cwd, `${folder} --task 0.1 --seed 7`)
     expect(readGradebook(cwd)).toHaveLength(3)
@@ -180,5 +176,5 @@ it("doesn't let a failure count in place of a lost attempt", async () => {
   writeFileSync(join(cwd, 'in/ada.ts'), failing)
   rmSync(pass)
   expect((await runClass(cwd, 'in --task 0.1')).code).toBe(3)
-  expect(readGradebook(cwd)).toEqual(['ada,,,,,,'])
+  expect(readGradebook(cwd)).toEqual(['ada,,,,,'])
 })

@@ -40,7 +40,7 @@ describe('class', () => {
     expect(resumed.code).toBe(0)
     const rows = readFileSync(join(cwd, 'out', 'grades.csv'), 'utf8').split('\n')
     expect(rows.map((row) => row.split(',').slice(0, 6).join())).toEqual([
-      'learner,task,verdict,stars,failed,mistakes',
+      '\uFEFFlearner,task,verdict,stars,failed,mistakes',
       'ada,1.1,violated,0,no-lost-values,never-forwards',
       'broken,1.1,build-error,0,,',
       'empty,1.1,refused,0,,',
