@@ -87,6 +87,13 @@ function listMembers({ source, entries, tasks, sheets }: GroupExport): LearnerEn
       ...toMember(person),
       doubt: `${problem} Type this learner's grade into the gradebook.`,
     })
+    // Only a learner who had no group can join one without doubt.
+    const [first = ''] = person.groups
+    const latest = person.groups.at(-1) ?? ''
+    if (first !== latest && !noGroup.test(first))
+      return withhold(
+        `This learner was in ${first} in the first download of ${sheet.name}, but in ${latest} in the latest.`,
+      )
     if (groups.length > 1)
       return withhold(
         `${groups.length} submissions in ${source} match this learner's group in ${sheet.name}.`,
@@ -185,7 +192,9 @@ function addWorksheet(worksheets: Worksheet[], sheet: Worksheet): Worksheet {
   known.participants = [...versions.values()].map(([earlier, later = earlier]) => ({
     ...later,
     name: later.name ?? earlier.name,
-    groups: [...new Set([...earlier.groups, ...later.groups])],
+    groups: [
+      ...new Set([...earlier.groups.slice(0, 1), ...(later.groups.length > 0 ? later : earlier).groups]),
+    ],
   }))
   known.headings = sheet.headings ?? known.headings
   known.maxGrade = sheet.maxGrade ?? known.maxGrade

@@ -135,6 +135,23 @@ describe("Moodle's groups", () => {
     expect(rows()).toEqual(['Ada,6,,0', 'Bob,25,0,', 'Cy,27,,'])
   })
 
+  it('leaves a grade blank while the downloads of a worksheet disagree on a group', async () => {
+    const original = worksheet('1,Ada,A', '2,Cy,C')
+    const { cwd, grade, rows, note } = createClass({
+      'in/A_5_assignsubmission_file/0.1.ts': stub,
+      'w.csv': original,
+    })
+    const command = 'in --task 0.1 --worksheet w.csv'
+    await grade(command)
+    writeFileSync(join(cwd, 'w.csv'), worksheet('1,Ada,A', '2,Cy,A'))
+    await grade(command)
+    expect(rows()).toEqual(['Ada,1,0', 'Cy,2,'])
+    expect(note('Cy')).toContain('was in C in the first download of w.csv, but in A in the latest')
+    writeFileSync(join(cwd, 'w.csv'), original)
+    await grade(command)
+    expect(rows()).toEqual(['Ada,1,0'])
+  })
+
   it("leaves a grade blank if a learner isn't in exactly one group", async () => {
     const { grade, rows, note } = createClass({
       'in/Default group_assignsubmission_file/0.1.ts': stub,
