@@ -19,6 +19,7 @@ import type { TypedCells } from './gradebook/typed-cells.ts'
 import { upgradeGradebook } from './gradebook/upgrade-gradebook.ts'
 import { type CsvRow, readCsv } from './intake/csv.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
+import { isGarbled } from './intake/mapping.ts'
 import type { ClassManifest } from './records/records.ts'
 import type { ReportFolder } from './report-folder.ts'
 
@@ -62,7 +63,7 @@ export function readEdits(folder: ReportFolder, manifest: ClassManifest): Gradeb
     const stamp = stampText ? parseStamp(stampText) : undefined
     // We write an apostrophe before a name that looks like a formula.
     const named = byName.get(name) ?? byName.get(name.replace(/^'/, ''))
-    const learner = stamp ? byKey.get(stamp.key) : named
+    const learner = stamp ? byKey.get(stamp.key) : (named ?? findRespelled(learners, name))
     if (learner === undefined && stamp && named)
       reject(
         sheet,
@@ -75,7 +76,7 @@ export function readEdits(folder: ReportFolder, manifest: ClassManifest): Gradeb
         sheet,
         row,
         nameColumn,
-        'The report has no such learner. To add one, grade a folder with that name.',
+        'No learner in the report has just that name. Restore the name, or delete the row. A learner who submitted nothing has no row.',
       )
     if (!mayBeSameName(learner, name) || (named && named !== learner))
       reject(
@@ -96,6 +97,14 @@ export function readEdits(folder: ReportFolder, manifest: ClassManifest): Gradeb
 
 const normalize = (heading: string): string => heading.toLowerCase().replace(/[\s_]+/g, ' ')
 
+/** Finds the only learner whose name a spreadsheet may have saved as `cell`: as a number, or in a legacy encoding. */
+function findRespelled(learners: ClassLearner[], cell: string): ClassLearner | undefined {
+  const respell = (name: string): string =>
+    /^\d+$/.test(name) ? String(Number(name)) : name.replace(/[^ -~]+|\?+/g, '?')
+  const [learner, ...others] = learners.filter(({ name }) => respell(name) === respell(cell))
+  return others.length === 0 ? learner : undefined
+}
+
 /** A spreadsheet may turn "007" into 7, or lose the letters that its encoding lacks. We add an ID when a namesake arrives. */
 function mayBeSameName({ name, entries }: ClassLearner, cell: string): boolean {
   const getLetters = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
@@ -104,7 +113,7 @@ function mayBeSameName({ name, entries }: ClassLearner, cell: string): boolean {
 }
 
 function readGrades(sheet: Sheet, row: CsvRow, learner: ClassLearner, stamp: RowStamp | undefined): void {
-  const { folder, manifest, typed, columns } = sheet
+  const { manifest, columns } = sheet
   const written = (stamp ?? recomputeStamp(sheet, learner)).grades
   const values: string[] = []
   for (const task of manifest.tasks) {
@@ -115,25 +124,50 @@ function readGrades(sheet: Sheet, row: CsvRow, learner: ClassLearner, stamp: Row
       reject(sheet, row, index, 'Expected points with up to two decimals, EX for excused work, or nothing.')
     values.push(value)
     const before = written.get(task.task) ?? { value: '', isTyped: false }
-    const current = typed.find(learner, 'grade', task.task)
-    // A typed grade that the report lacks came with a gradebook from another folder.
-    if (value === before.value && (!before.isTyped || current)) continue
-    if (stamp === undefined && !manifest.isFinished) {
-      if (value === '') continue
-      reject(
-        sheet,
-        row,
-        index,
-        "The last run didn't finish, so that may be your grade or an outdated one. Move the file away, and type your grades into the new one.",
-      )
-    }
-    if (value === '' && before.isTyped && before.value !== '') typed.delete(learner, 'grade', task.task)
-    else if (value !== current?.value) {
-      const attempts = learner.entries.flatMap(({ id }) => folder.listAttempts(id))
-      typed.set(learner, { kind: 'grade', column: task.task, value, attempts })
-    }
+    applyGrade(sheet, { row, index, learner, stamp, task: task.task, value, before })
   }
   if (stamp || manifest.isFinished) checkTotal(sheet, row, values, written)
+}
+
+/** `before` is what we wrote in the cell, and `value` is what it has now. */
+type GradeCell = {
+  row: CsvRow
+  index: number
+  learner: ClassLearner
+  stamp: RowStamp | undefined
+  task: string
+  value: string
+  before: { value: string; isTyped: boolean }
+}
+
+function applyGrade(sheet: Sheet, { row, index, learner, stamp, task, value, before }: GradeCell): void {
+  const { folder, manifest, typed } = sheet
+  const current = typed.find(learner, 'grade', task)
+  const isOverruled = current && !current.isFromShard && getRowKey(current.learner) === stamp?.key
+  if (value === before.value && isOverruled && current.value !== value)
+    reject(
+      sheet,
+      row,
+      index,
+      `You typed "${current.value}" there since this copy was opened, so it may be a correction or an old value. ` +
+        'Delete the row, run the command again, and type any correction into the new file.',
+    )
+  // A typed grade that the report lacks came with a gradebook from another folder.
+  if (value === before.value && (!before.isTyped || current)) return
+  if (stamp === undefined && !manifest.isFinished) {
+    if (value === '') return
+    reject(
+      sheet,
+      row,
+      index,
+      "The last run didn't finish, so that may be your grade or an outdated one. Move the file away, and type your grades into the new one.",
+    )
+  }
+  if (value === '' && before.isTyped && before.value !== '') typed.delete(learner, 'grade', task)
+  else if (value !== current?.value) {
+    const attempts = learner.entries.flatMap(({ id }) => folder.listAttempts(id))
+    typed.set(learner, { kind: 'grade', column: task, value, attempts })
+  }
 }
 
 /** The total may be the sum of the row's grades, as they are or as we wrote them. */
@@ -181,6 +215,13 @@ function readTexts(sheet: Sheet, row: CsvRow, learner: ClassLearner): void {
     const value = row.cells[index] ?? ''
     if (others.has(column)) continue
     if (value === '' || isOurText(learner, column, value)) typed.delete(learner, 'text', column)
+    else if (isGarbled(column + value))
+      reject(
+        sheet,
+        row,
+        index,
+        'The file isn\'t UTF-8, so some letters are unreadable. Save it as "CSV UTF-8".',
+      )
     else if (column === '') reject(sheet, row, index, 'Give its column a heading.')
     else if (value !== typed.find(learner, 'text', column)?.value)
       typed.set(learner, { kind: 'text', column, value, attempts: [] })

@@ -88,6 +88,25 @@ describe('a typed grade', () => {
     expect(grades()).toEqual(['10', '', ''])
   })
 
+  it('is neither kept nor dropped in silence, if an open copy goes back to our grade', async () => {
+    const { read, grades, run, type } = openClass()
+    const open = read()
+    type({ 0: { [echo]: '3' }, 2: { [echo]: '5' } }, open)
+    await run()
+    type({ 0: { [echo]: '3' } }, open)
+    expect(await run()).toMatchObject({ code: 2, stderr: expect.stringContaining('"0" in cell D4') })
+    type({ 0: { [echo]: '3' } }, open.slice(0, 2))
+    await run()
+    expect(grades()).toEqual(['3', '', '5'])
+  })
+
+  it('is found in a row that lost its last column and its accent', async () => {
+    const { file, grades, run } = openClass()
+    writeFileSync(file, `Student,${echo}\nzoë,4\n`, 'latin1')
+    await run()
+    expect(grades()).toEqual(['10', '', '4'])
+  })
+
   it("keeps the teacher's IDs and comments too", async () => {
     const { read, run, type } = openClass()
     type({ 1: { ID: '42', Comment: 'Python; ask him' } })
@@ -131,6 +150,7 @@ it.for([
   ['E3', { 'Final Points': '8' }],
   ['A3', { Student: 'ada' }],
   ['A3', { Student: 'Robert' }],
+  ['H3', { Comment: 'tr\uFFFDs bien' }],
   ['H3', { '': 'a note' }],
 ] as const)('keeps the file, and names cell %s, after the edit %o', async ([cell, edit]) => {
   const { file, run, type } = openClass()
