@@ -71,13 +71,7 @@ export function readEdits(folder: ReportFolder, manifest: ClassManifest): Gradeb
         columns.indexOf(headings.stamp),
         'That column must stay as we wrote it. Undo the change.',
       )
-    if (learner === undefined)
-      reject(
-        sheet,
-        row,
-        nameColumn,
-        'No learner in the report has just that name. Restore the name, or delete the row. A learner who submitted nothing has no row.',
-      )
+    if (learner === undefined) reject(sheet, row, nameColumn, describeUnknownName(name))
     if (!mayBeSameName(learner, name) || (named && named !== learner))
       reject(
         sheet,
@@ -90,12 +84,18 @@ export function readEdits(folder: ReportFolder, manifest: ClassManifest): Gradeb
     seen.add(key)
     isStamped &&= stamp !== undefined
     readGrades(sheet, row, learner, stamp)
-    readTexts(sheet, row, learner)
+    readTexts(sheet, row, learner, stamp)
   }
   return { typed, isStamped }
 }
 
 const normalize = (heading: string): string => heading.toLowerCase().replace(/[\s_]+/g, ' ')
+
+function describeUnknownName(name: string): string {
+  return /[?\uFFFD]/.test(name)
+    ? 'The name lost letters when the file was saved. Restore it, and save the file as "CSV UTF-8".'
+    : 'The report has no such learner. A learner who submitted nothing has no row, so delete this one.'
+}
 
 /** Finds the only learner whose name a spreadsheet may have saved as `cell`: as a number, or in a legacy encoding. */
 function findRespelled(learners: ClassLearner[], cell: string): ClassLearner | undefined {
@@ -105,11 +105,11 @@ function findRespelled(learners: ClassLearner[], cell: string): ClassLearner | u
   return others.length === 0 ? learner : undefined
 }
 
-/** A spreadsheet may turn "007" into 7, or lose the letters that its encoding lacks. We add an ID when a namesake arrives. */
+/** A spreadsheet may turn "007" into 7, or lose the letters that its encoding lacks. We may have dropped an assignment's name. */
 function mayBeSameName({ name, entries }: ClassLearner, cell: string): boolean {
   const getLetters = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
   const names = [name, ...entries.map((entry) => entry.name)]
-  return names.some((own) => /[^ -~]|^[^a-z]*$/i.test(own) || getLetters(own) === getLetters(cell))
+  return names.some((own) => /[^ -~]|^[^a-z]*$/i.test(own) || getLetters(cell).endsWith(getLetters(own)))
 }
 
 function readGrades(sheet: Sheet, row: CsvRow, learner: ClassLearner, stamp: RowStamp | undefined): void {
@@ -144,12 +144,13 @@ function applyGrade(sheet: Sheet, { row, index, learner, stamp, task, value, bef
   const { folder, manifest, typed } = sheet
   const current = typed.find(learner, 'grade', task)
   const isOverruled = current && !current.isFromShard && getRowKey(current.learner) === stamp?.key
-  if (value === before.value && isOverruled && current.value !== value)
+  const mayBeOutdated = value === before.value || (value === '' && !before.isTyped)
+  if (mayBeOutdated && isOverruled && current.value !== value)
     reject(
       sheet,
       row,
       index,
-      `You typed "${current.value}" there since this copy was opened, so it may be a correction or an old value. ` +
+      `You changed that cell to "${current.value}" after this copy was opened, so the two disagree. ` +
         'Delete the row, run the command again, and type any correction into the new file.',
     )
   // A typed grade that the report lacks came with a gradebook from another folder.
@@ -202,7 +203,7 @@ function parseGrade(cell: string): string | undefined {
 }
 
 /** Keeps an ID, a section, and the teacher's own columns, such as comments. */
-function readTexts(sheet: Sheet, row: CsvRow, learner: ClassLearner): void {
+function readTexts(sheet: Sheet, row: CsvRow, learner: ClassLearner, stamp: RowStamp | undefined): void {
   const { manifest, typed, columns } = sheet
   const others = new Set([
     headings.name,
@@ -213,7 +214,12 @@ function readTexts(sheet: Sheet, row: CsvRow, learner: ClassLearner): void {
   for (let index = 0; index < Math.max(columns.length, row.cells.length); index++) {
     const column = columns[index] ?? ''
     const value = row.cells[index] ?? ''
-    if (others.has(column)) continue
+    // A copy from before the row had any text didn't clear that text.
+    if (
+      others.has(column) ||
+      (stamp?.hasTexts === false && (value === '' || isOurText(learner, column, value)))
+    )
+      continue
     if (value === '' || isOurText(learner, column, value)) typed.delete(learner, 'text', column)
     else if (isGarbled(column + value))
       reject(

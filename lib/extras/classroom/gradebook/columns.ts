@@ -26,15 +26,19 @@ export const lateTasksPattern = /^(task \d+\.\d+(, )?)*$/
  * Says whose row this is, and what we wrote in it. So the teacher's edits can be told from our own earlier grades, even if
  * a spreadsheet that was open during a run saves the file afterward, or changes how a name is spelled.
  */
-export type RowStamp = { key: string; grades: Map<string, { value: string; isTyped: boolean }> }
+export type RowStamp = {
+  key: string
+  hasTexts: boolean
+  grades: Map<string, { value: string; isTyped: boolean }>
+}
 
 export const getRowKey = (id: string): string =>
   `r${createHash('sha256').update(id).digest('hex').slice(0, 12)}`
 
-/** Such as "r0a1b2c3d4e5f 1.1=10 1.2=5*", where the star marks a typed grade. */
-export function formatStamp({ key, grades }: RowStamp): string {
+/** Such as "r0a1b2c3d4e5f 1.1=10 1.2=5* +". The star marks a typed grade, and the plus a row with typed text. */
+export function formatStamp({ key, grades, hasTexts }: RowStamp): string {
   const parts = [...grades].map(([task, { value, isTyped }]) => `${task}=${value}${isTyped ? '*' : ''}`)
-  return [key, ...parts].join(' ')
+  return [key, ...parts, ...(hasTexts ? ['+'] : [])].join(' ')
 }
 
 export function parseStamp(text: string): RowStamp {
@@ -42,5 +46,5 @@ export function parseStamp(text: string): RowStamp {
   const grades: RowStamp['grades'] = new Map()
   for (const [, task = '', value = '', star] of text.matchAll(/ ([\d.]+)=([\w.]*)(\*)?/g))
     grades.set(task, { value, isTyped: star !== undefined })
-  return { key, grades }
+  return { key, grades, hasTexts: text.endsWith('+') }
 }

@@ -77,13 +77,16 @@ export function buildGradebookRow(
   return { learner, points, total, lateTasks, typedGrades, typedTexts }
 }
 
-export function stampRow({ learner, points, typedGrades }: GradebookRow, tasks: ClassTask[]): RowStamp {
+export function stampRow(
+  { learner, points, typedGrades, typedTexts }: GradebookRow,
+  tasks: ClassTask[],
+): RowStamp {
   const grades: RowStamp['grades'] = new Map()
   for (const [index, { task }] of tasks.entries()) {
     const value = typedGrades.get(task)?.value ?? String(points[index] ?? '')
     grades.set(task, { value, isTyped: typedGrades.has(task) })
   }
-  return { key: getRowKey(learner.ids[0] ?? ''), grades }
+  return { key: getRowKey(learner.ids[0] ?? ''), grades, hasTexts: typedTexts.size > 0 }
 }
 
 /** Returns undefined if the submission has no grade. */

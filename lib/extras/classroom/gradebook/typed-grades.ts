@@ -11,13 +11,19 @@ export function listTypedGrades(
   return tasks.flatMap(({ task, points: maxPoints = defaultPoints }) => {
     const cell = row.typedGrades.get(task)
     if (cell === undefined) return []
-    const [best] = attempts
+    const results = attempts
       .filter((attempt) => attempt.task === task && attempt.outcome.kind === 'graded')
-      .filter((attempt) => !cell.attempts.includes(getAttemptName(attempt)))
       .flatMap((attempt) => {
         const points = awardPoints(toStanding(attempt), maxPoints)
-        return points === undefined ? [] : { source: attempt.source, points }
+        const isKnown = cell.attempts.includes(getAttemptName(attempt))
+        return points === undefined ? [] : { source: attempt.source, points, isKnown }
       })
+    // Regrading a folder with the same result is no news.
+    const [best] = results
+      .filter(
+        ({ source, points }) =>
+          !results.some((other) => other.isKnown && other.source === source && other.points === points),
+      )
       .sort((a, b) => b.points - a.points)
     const later = String(best?.points) === cell.value ? undefined : best
     return { learner: row.learner.name, task, value: cell.value, later }

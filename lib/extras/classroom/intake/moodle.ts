@@ -87,12 +87,11 @@ function listMembers({ source, entries, tasks, sheets }: GroupExport): LearnerEn
       ...toMember(person),
       doubt: `${problem} Type this learner's grade into the gradebook.`,
     })
-    // Only a learner who had no group can join one without doubt.
     const [first = ''] = person.groups
     const latest = person.groups.at(-1) ?? ''
-    if (first !== latest && !noGroup.test(first))
+    if (first !== latest)
       return withhold(
-        `This learner was in ${first} in the first download of ${sheet.name}, but in ${latest} in the latest.`,
+        `This learner was in ${first} in an earlier download of ${sheet.name}, but in ${latest} in the latest.`,
       )
     if (groups.length > 1)
       return withhold(
@@ -192,14 +191,17 @@ function addWorksheet(worksheets: Worksheet[], sheet: Worksheet): Worksheet {
   known.participants = [...versions.values()].map(([earlier, later = earlier]) => ({
     ...later,
     name: later.name ?? earlier.name,
-    groups: [
-      ...new Set([...earlier.groups.slice(0, 1), ...(later.groups.length > 0 ? later : earlier).groups]),
-    ],
+    groups: later.groups.length === 0 ? earlier.groups : joinGroups(earlier.groups, later.groups),
   }))
   known.headings = sheet.headings ?? known.headings
   known.maxGrade = sheet.maxGrade ?? known.maxGrade
   known.sources = [...new Set([...known.sources, ...sheet.sources])]
   return known
+}
+
+/** Keeps the first real group beside the latest. A learner who had no group can join one without doubt. */
+function joinGroups(earlier: string[], later: string[]): string[] {
+  return [...new Set([...earlier.filter((group) => !noGroup.test(group)).slice(0, 1), ...later])]
 }
 
 type Named = Pick<ClassEntry, 'id' | 'name' | 'source'>

@@ -93,7 +93,7 @@ const participantSchema = z.object({
   identifier: z.string(),
   name: z.string().optional(),
   email: z.string(),
-  /** The learner's group in the first download of the worksheet and, if it differs, in the latest. */
+  /** The learner's first group in any download of the worksheet and, if it differs, their latest. */
   groups: z.array(z.string()),
   /** When the grade last changed in Moodle, which won't replace a newer one. */
   modified: z.string(),

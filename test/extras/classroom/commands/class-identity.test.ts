@@ -146,7 +146,7 @@ describe("Moodle's groups", () => {
     writeFileSync(join(cwd, 'w.csv'), worksheet('1,Ada,A', '2,Cy,A'))
     await grade(command)
     expect(rows()).toEqual(['Ada,1,0', 'Cy,2,'])
-    expect(note('Cy')).toContain('was in C in the first download of w.csv, but in A in the latest')
+    expect(note('Cy')).toContain('was in C in an earlier download of w.csv, but in A in the latest')
     writeFileSync(join(cwd, 'w.csv'), original)
     await grade(command)
     expect(rows()).toEqual(['Ada,1,0'])

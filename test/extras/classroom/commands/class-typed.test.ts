@@ -109,8 +109,10 @@ describe('a typed grade', () => {
 
   it("keeps the teacher's IDs and comments too", async () => {
     const { read, run, type } = openClass()
+    const stale = read()
     type({ 1: { ID: '42', Comment: 'Python; ask him' } })
     await run('late')
+    type({}, stale)
     await run()
     expect(read()[1]).toMatchObject({ ID: '42', Comment: 'Python; ask him' })
   })
