@@ -64,9 +64,16 @@ function upgradeSection(section: string): string {
   return seedMentions.reduce((html, mention) => html.replace(mention, ''), playable)
 }
 
+/** Some releases labeled a state in a report as "as-written". The saved section still shows that label. */
+function dropRetiredReasons(outcome: object): object {
+  return JSON.parse(JSON.stringify(outcome), (key, value) =>
+    key === 'reason' && value === 'as-written' ? undefined : value,
+  )
+}
+
 function upgradeAttempt({ sectionFormat: _, outcome, ...attempt }: Attempt3): object {
   const section = outcome.section && upgradeSection(outcome.section)
-  const upgraded = { ...attempt, outcome: { ...outcome, section } }
+  const upgraded = { ...attempt, outcome: { ...dropRetiredReasons(outcome), section } }
   if (attempt.submissionHash !== undefined) return upgraded
   // 1.0.0 saved the submission's hash as `filesHash`, and counted a practice-seed pass from any other folder.
   const hasProgram = attempt.filesHash !== outcome.kind

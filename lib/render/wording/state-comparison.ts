@@ -13,7 +13,6 @@ const reasonLabels: Record<StateReason, string> = {
   'wins-tie': 'wins the tie by node ID',
   'loses-tie': 'loses the tie by node ID',
   equal: "equal: doesn't win",
-  'as-written': 'as originally written',
   'client-write': "a client's write always wins",
   context: "the client's context",
   'grow-only': 'a G-Set only grows',

@@ -41,8 +41,6 @@ export type VersionOrder = (typeof versionOrders)[number]
 
 export const stateReasons = [
   ...versionOrders,
-  // Only in reports that an earlier release saved, which must stay readable.
-  'as-written',
   'client-write',
   'context',
   'grow-only',

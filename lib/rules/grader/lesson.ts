@@ -100,7 +100,7 @@ export type DebriefFindings = {
   summary: string
   table: DebriefTable
   plot?: DebriefPlot
-  /** What the table's rows have in common, in one line, such as "25 nodes, no faults." Version 1.2.0 saved none. */
+  /** What the table's rows have in common, in one line, such as "25 nodes, no faults." */
   method?: string
   /**
    * Set it if a figure seems to contradict a passed check. It completes "Your pass stands, because …" on one line, so it has

@@ -63,7 +63,7 @@ export type TuiServices = {
   findStartingPoint(task: Task): Task | undefined
   /** Replaces the task's file with a copy of the learner's code for `from`. */
   startFrom(task: Task, from: Task): Promise<StartingProgram['kind']>
-  /** Whether the task's file is an untouched stub from an earlier release. */
+  /** Whether the task's file is an untouched stub that has since changed. */
   hasOutdatedStub(task: Task): boolean
   /** The folder that paths are shown relative to. */
   base: string

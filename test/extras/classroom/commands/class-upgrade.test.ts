@@ -1,6 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { upgradeReportFile } from '../../../../lib/extras/classroom/upgrade-report.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { readTree } from '../../../support/read-tree.ts'
@@ -103,6 +104,13 @@ it('keeps the practice-seed pass that 1.0.0 counted over a failure from another 
     expect(readTable(cwd, 'two-seeds', table)).toEqual(
       expect.arrayContaining(readTable(stored, '1.0.0/two-seeds', table)),
     )
+})
+
+it('drops a reason that reports no longer have, and keeps the others', () => {
+  const file = readJson(listAttemptFiles(join(stored, '3.2.3/report'), 'bob')[0] as string)
+  file.attempt.outcome.report.rows = [{ role: 'had', reason: 'as-written' }, { reason: 'tombstone' }]
+  const expected = [{ role: 'had' }, { reason: 'tombstone' }]
+  expect(upgradeReportFile(file, '')).toHaveProperty('attempt.outcome.report.rows', expected)
 })
 
 describe('a newer format', () => {
