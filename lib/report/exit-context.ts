@@ -1,9 +1,9 @@
 import { abbreviateLine } from '../common/abbreviate.ts'
-import { formatOccurrences, formatTime, formatValue } from '../common/format.ts'
+import { formatOccurrences, formatTime, formatValue, pluralize } from '../common/format.ts'
 import { sanitizeLog } from '../common/sanitize.ts'
 import { withoutIds } from '../simulator/protocol/message.ts'
 import { failedInit, isProtocolViolation } from '../simulator/protocol/parse-line.ts'
-import { getHandlerLabel } from '../simulator/trace/event.ts'
+import { getHandlerLabel, isGoLoop } from '../simulator/trace/event.ts'
 import type { LoggedStackTrace, RepeatedMessage, Trace } from '../simulator/trace/trace.ts'
 
 /** Context that a stack trace doesn't show: the message being handled, a lack of peers, a restart, or a loop's log. */
@@ -28,6 +28,7 @@ export function describeExitContext(trace: Trace): string[] {
     notes.push(
       `The last message it got was ${formatValue(last.body)} from ${last.src}, at ${formatTime(last.at)}.`,
     )
+  if (isGoLoop(end)) notes.push(`The cluster had ${pluralize(trace.plan.nodes.length, 'node')}.`)
   if (end.kind === 'stuck') notes.push(...describeMissingPeers(trace))
   if (start?.kind === 'start' && start.isRestart)
     notes.push(`${node} restarted at ${formatTime(start.at)} with empty state.`)

@@ -19,7 +19,14 @@ import type { Report } from './report.ts'
 export type ExitReason =
   | Pick<
       Report,
-      'verdict' | 'fatalError' | 'isUnsupported' | 'needsRuntime' | 'dataRace' | 'isStorm' | 'frame'
+      | 'verdict'
+      | 'fatalError'
+      | 'isUnsupported'
+      | 'needsRuntime'
+      | 'dataRace'
+      | 'isStorm'
+      | 'isGoLoop'
+      | 'frame'
     >
   | undefined
 
@@ -50,13 +57,11 @@ export function getExitReason(
       return { verdict: 'threw', fatalError: description + getErrorHint(end.error) }
     }
     case 'stuck': {
+      if (end.goFunctions) return explainGoLoop(end.goFunctions, name, activity)
       const advice = hasLargeMessages ? slowHandlerAdvice : 'Look for an infinite loop.'
-      const goHint = name.endsWith('.go') ? busyGoroutineHint : ''
       return {
         verdict: 'stuck',
-        fatalError:
-          `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. ` +
-          `${advice}${goHint}`,
+        fatalError: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. ${advice}`,
       }
     }
     case 'out-of-memory': {
@@ -108,9 +113,17 @@ const unexpectedReplyHint =
 const slowHandlerAdvice =
   'The nodes were sending large messages, so check how the work of this code grows with their size.'
 
-const busyGoroutineHint =
-  ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, ' +
-  'or build the program and pass the binary to `grade --bin` or `test --bin`.'
+function explainGoLoop(functions: string[], file: string, activity: string): ExitReason {
+  return {
+    verdict: 'inconclusive',
+    isGoLoop: true,
+    fatalError:
+      `${file}: ${functions.join(', called from ') || 'a goroutine'}${functions.length > 1 ? ',' : ''} ` +
+      `ran for 2 seconds without blocking, ${activity}. Go would preempt it, but the simulator can't. ` +
+      'If it waits for another goroutine, a message or the clock, the program may be correct, and `--real` can judge it. ' +
+      'Otherwise, look for a loop whose condition never changes.',
+  }
+}
 
 function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
   // A real process that fails to start has no meaningful timestamp.

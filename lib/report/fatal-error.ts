@@ -28,6 +28,7 @@ export type FatalError = Pick<
   | 'dataRace'
   | 'isStorm'
   | 'isDisturbed'
+  | 'isGoLoop'
 >
 
 export const disturbedByReads: FatalError = {

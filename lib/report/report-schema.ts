@@ -141,6 +141,8 @@ export const reportSchema = z.object({
   isStorm: z.literal(true).optional(),
   /** Set if there's no verdict because the workbench's own reads changed the program's timing. */
   isDisturbed: z.literal(true).optional(),
+  /** Set if there's no verdict because a goroutine never blocked, and the simulator can't preempt one. */
+  isGoLoop: z.literal(true).optional(),
   /** Set if the fatal error is a limit of the sandbox, so that the program may be correct. */
   isUnsupported: z.literal(true).optional(),
   /** The runtime that has the missing feature, unless it's Node.js. */

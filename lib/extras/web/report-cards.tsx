@@ -7,8 +7,10 @@ import {
   formatCheckReplay,
   formatExerciseCommand,
   formatMistakeCommand,
+  formatRealTimeCommand,
   formatReplayCommand,
   formatSummaryWithCommand,
+  realTimeLabel,
 } from '../../render/wording/commands.ts'
 import { renderDebriefTable } from '../../render/wording/debrief-table.ts'
 import { listMetrics } from '../../render/wording/metrics.ts'
@@ -39,6 +41,7 @@ export function VerdictCard({
   const slip = report.slip && describeSlip(report.slip)
   const cause = explanation ? explanation.cause : mistake && { ...mistake, observed: mistake.evidence }
   const replay = check?.replay ?? endedIn?.replay
+  const realTimeCommand = formatRealTimeCommand(report, fileArg)
   return (
     <div className={`card verdict ${hasPassed ? 'passed' : tone === 'bad' ? 'failed' : ''}`}>
       <h2 className={tone}>
@@ -60,6 +63,7 @@ export function VerdictCard({
           {frame && !explanation && <pre className="frame">{frame}</pre>}
           <GrowthTable growth={report.growth} />
           {check && <CheckContext check={check} />}
+          {realTimeCommand && <Command label={realTimeLabel} command={realTimeCommand} />}
           {replay && <Command label="Replay it" command={formatReplayCommand(replay, fileArg)} />}
           {overBudget &&
             failedChecks(report)

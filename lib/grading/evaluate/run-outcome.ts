@@ -1,6 +1,7 @@
 import type { RunOutcome } from '../../report/report.ts'
 import { isHeavyTraffic } from '../../rules/checks/network/heavy-traffic.ts'
 import { isStorm } from '../../rules/checks/network/storms.ts'
+import { isGoLoop } from '../../simulator/trace/event.ts'
 import { hasHitLimit, isRequiredFailure, isTrafficRule, type RunEvaluation } from './evaluate.ts'
 
 export function classifyRun({ run, findings }: RunEvaluation): RunOutcome {
@@ -16,6 +17,6 @@ export function classifyRun({ run, findings }: RunEvaluation): RunOutcome {
   if (!hasHitLimit(run)) return 'fatal'
   // The violation came first, and may be why the run hit the limit.
   if (!isOnlyCost) return 'incorrect'
-  if (!isHeavyTraffic(run)) return 'fatal'
+  if (!isHeavyTraffic(run) && !isGoLoop(run.trace.end)) return 'fatal'
   return failures.length === 0 ? 'inconclusive' : 'over-budget'
 }

@@ -2,6 +2,7 @@ import { mapLazily } from '../../common/lazy-list.ts'
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isHeavyRun, isLimitRun, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { heavyWork } from '../../runtime/sandbox/run-in-order.ts'
+import { isGoLoop } from '../../simulator/trace/event.ts'
 import { hasFailed, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { type ConfirmedRun, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
@@ -67,8 +68,9 @@ function getMinRuns({ standing }: Tally, runs: PlannedRun[]): number {
   return scenarios.findLastIndex((scenario, index) => scenarios.indexOf(scenario) === index) + 1
 }
 
-/** Whether the program is incorrect, and the remaining runs would probably crash or be slow too. */
+/** Whether the program can't pass, and the remaining runs would probably crash or be slow too. */
 function isFinal({ fatalRun, unfinished, standing }: Tally): boolean {
+  if (unfinished.some(({ end }) => end !== 'abandoned' && isGoLoop(end))) return true
   return fatalRun !== undefined || (standing === 'incorrect' && unfinished.length > 0)
 }
 

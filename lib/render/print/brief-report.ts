@@ -95,7 +95,7 @@ export function renderFullReport(report: Report, style: PrintOptions & { base: s
 }
 
 function renderNextStep(
-  { task, verdict, isStub, passedWith, isDisturbed, needsRuntime, dataRace, checks }: Report,
+  { task, verdict, isStub, passedWith, isDisturbed, isGoLoop, needsRuntime, dataRace, checks }: Report,
   style: ReportRenderOptions,
 ): string[] {
   // No hint is about locks.
@@ -105,7 +105,7 @@ function renderNextStep(
   if (passedWith)
     return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)
   // The fatal error has already said what to do.
-  if (needsRuntime || isDisturbed) return []
+  if (needsRuntime || isDisturbed || isGoLoop) return []
   if (isStub)
     return [
       ...renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style),

@@ -22,8 +22,9 @@ import { formatRunName } from '../wording/check-wording.ts'
 import {
   formatExerciseCommand,
   formatMistakeCommand,
+  formatRealTimeCommand,
   formatReplayCommand,
-  formatRuntimeCommand,
+  realTimeLabel,
 } from '../wording/commands.ts'
 import { listMetrics } from '../wording/metrics.ts'
 import { describeVerdict, getVerdictBadge } from '../wording/verdict-wording.ts'
@@ -150,18 +151,12 @@ export function renderFatalError(
   error: ErrorDetails & Partial<Report>,
   style: ReportRenderOptions,
 ): string[] {
-  const { fatalError, needsRuntime, task, file } = error
-  if (fatalError === '') return []
-  const lines = renderErrorDetails(error, style)
-  if (needsRuntime && task && file) {
-    const command = formatRuntimeCommand(task, needsRuntime, style.fileArg ?? file)
-    return [
-      ...lines,
-      '',
-      ...renderSuggestedCommand('Grade it in real time, without the sandbox:', command, style),
-    ]
-  }
-  return joinParagraphs([lines, renderCrashReplay(error, style)])
+  if (error.fatalError === '') return []
+  const command = formatRealTimeCommand(error, style.fileArg)
+  return joinParagraphs([
+    renderErrorDetails(error, style),
+    command ? renderSuggestedCommand(`${realTimeLabel}:`, command, style) : renderCrashReplay(error, style),
+  ])
 }
 
 export function renderCrashReplay(

@@ -3,7 +3,7 @@ import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { tuningModel } from '../../demos/fanout/tuning.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import type { DebriefFindings } from '../../rules/grader/lesson.ts'
-import { getRuntimeCommand, type OtherRuntime } from '../../runtime/program/other-runtimes.ts'
+import { getRuntimeCommand } from '../../runtime/program/other-runtimes.ts'
 import { sanitize } from '../format/text.ts'
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
@@ -35,8 +35,17 @@ export function formatExerciseCommand(
   return `npx workbench test -w ${workload}${options.join('')} ${binOption}`
 }
 
-export function formatRuntimeCommand(task: string, runtime: OtherRuntime, file: string): string {
-  return `npx workbench grade ${task} ${formatBinOption(getRuntimeCommand(runtime, sanitize(file)))}`
+export const realTimeLabel = 'Grade it in real time, without the sandbox'
+
+/** The command for a program that only real processes can run, if the report is about one. */
+export function formatRealTimeCommand(
+  { task, file, needsRuntime, isGoLoop }: Partial<Report>,
+  fileArg = file,
+): string | undefined {
+  if (task === undefined || fileArg === undefined) return undefined
+  const grade = `npx workbench grade ${task}`
+  if (needsRuntime) return `${grade} ${formatBinOption(getRuntimeCommand(needsRuntime, sanitize(fileArg)))}`
+  return isGoLoop && `${grade}${formatFileOption(fileArg)} --real`
 }
 
 export function formatTuningCommand(): string {

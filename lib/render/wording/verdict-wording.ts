@@ -72,6 +72,7 @@ export function formatStubLabel(passedWith: Report['passedWith']): string {
   return passedWith ? 'passed earlier, not regraded' : 'not started'
 }
 
+export const goLoopVerdict = "No verdict: a goroutine kept looping, and the simulator can't preempt it."
 export const dataRaceVerdict = 'The program has a data race.'
 
 type ReportSummary = Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>
@@ -94,6 +95,7 @@ export function describeVerdict(report: ReportSummary): string {
   if (isStub) return 'Not started: the file is still the stub.'
   if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
   if (report.isDisturbed) return "No verdict: the workbench's reads changed the program's timing."
+  if (report.isGoLoop) return goLoopVerdict
   if (dataRace) return dataRaceVerdict
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   switch (verdict) {

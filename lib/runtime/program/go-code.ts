@@ -19,6 +19,17 @@ export function decodeGoProgram(code: string): { wasm: Buffer; script: string } 
   }
 }
 
+/** The program's own functions in a stack trace from V8, innermost first. Go's linker writes punctuation as underscores. */
+export function listGoFunctions(stack: string, code: string): string[] {
+  const [, module = 'main'] = /\nmod\t(\S+)\t/.exec(decodeGoProgram(code).wasm.toString('latin1')) ?? []
+  const prefixes = ['main.', `${module.replace(/[^\w.]/g, '_')}_`]
+  return [...stack.matchAll(/at \$?(\S+) \(wasm:/g)].flatMap(([, name = '']) => {
+    const prefix = prefixes.find((candidate) => name.startsWith(candidate))
+    // "main.__server_.handle" becomes "main.server.handle".
+    return prefix ? name.slice(prefix === 'main.' ? 0 : prefix.length).replace(/\.__(\w+)_\./, '.$1.') : []
+  })
+}
+
 /** The globals that wasm_exec.js needs. */
 export const goGlobalNames =
   'globalThis, fs, process, path, crypto, performance, Date, TextEncoder, TextDecoder, WebAssembly, console, setTimeout, clearTimeout'

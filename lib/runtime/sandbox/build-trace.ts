@@ -8,6 +8,7 @@ import {
   unhandledRejectionLabel,
 } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { isGoProgram, listGoFunctions } from '../program/go-code.ts'
 import { locateLogs } from '../program/locate-logs.ts'
 import { restoreNames } from '../program/restore-names.ts'
 import { type Bundle, resolveStack } from '../program/source-location.ts'
@@ -78,6 +79,10 @@ async function diagnose(
       const stack = await runner.interrupt()
       if (result.call === undefined)
         throw createFailure(runner, `it stopped responding${stack === '' ? '' : `:\n${stack.trim()}`}`)
+      if (isGoProgram(context.bundle.code)) {
+        const goFunctions = await locateGoLoop(stack, context)
+        return { end: { ...createStuckEnd(result.call, { stack: '' }), goFunctions } }
+      }
       const sampled = resolveStack(stack, context.bundle).location ? stack : (result.stack ?? '')
       return { end: createStuckEnd(result.call, await locateInfiniteLoop(sampled, result.call, context)) }
     }
@@ -144,9 +149,19 @@ async function locateInfiniteLoop(stack: string, call: RunnerCall, context: Trac
   return loop.location ? loop : sampled
 }
 
+/** V8 prints only the ten innermost frames, which may all be a library's, so this may sample the run again. */
+async function locateGoLoop(stack: string, context: TraceContext, retries = 2): Promise<string[]> {
+  const functions = listGoFunctions(stack, context.bundle.code)
+  if (functions.length > 0 || stack === '' || retries === 0) return functions
+  const { result, runner } = await context.rerun('calls')
+  const next = result.kind === 'unresponsive' ? await runner.interrupt() : ''
+  runner.kill()
+  return locateGoLoop(next, context, retries - 1)
+}
+
 const isSameCall = (a: RunnerCall | undefined, b: RunnerCall) => JSON.stringify(a) === JSON.stringify(b)
 
-function createStuckEnd({ node, during, at }: RunnerCall, site: ExitSite): RunEnd {
+function createStuckEnd({ node, during, at }: RunnerCall, site: ExitSite): RunEnd & { kind: 'stuck' } {
   return { kind: 'stuck', at, node, while: during, ...site }
 }
 

@@ -2,6 +2,7 @@ import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { isLargeCluster, type Plan } from '../../simulator/trace/plan.ts'
 import { describeExit } from '../process/describe-exit.ts'
+import { isGoProgram } from '../program/go-code.ts'
 import type { Bundle } from '../program/source-location.ts'
 import { buildTrace, type TracedRun, type WatchedRerun } from './build-trace.ts'
 import type { RunnerAnswer, RunnerCommand, WatchMode } from './ipc.ts'
@@ -68,7 +69,7 @@ export function runOnce(code: string, request: RunRequest & WatchdogOptions): Pr
       if (!isOver) runner.answer(value)
     }
     const reader = new OutputReader({ ...request, earlierEvents: live?.resume?.events, answer })
-    const watchdog = new Watchdog(request, reader, finish)
+    const watchdog = new Watchdog({ ...request, isGo: isGoProgram(code) }, reader, finish)
 
     function finish(status: RunnerStatus): void {
       if (isOver) return

@@ -34,6 +34,8 @@ export type WatchdogOptions = WatchdogPolicy & {
   watch?: WatchMode
   /** The loaded program came from `instrument`. */
   isInstrumented?: boolean
+  /** Go nodes take memory outside the heap just by starting, so only what a slow call adds counts against it. */
+  isGo?: boolean
 }
 
 /** Polls a runner's CPU and memory use until `stop`, and calls `giveUp` if the runner hangs or grows too large. */
@@ -47,7 +49,7 @@ export class Watchdog {
   #idleMs = 0
   #cpuMsAtLastTick = 0
   /** Where the runner was when it last made progress. Ticks replace wall time, so that our own stalls don't count. */
-  #last = { progress: -1, cpuMs: 0, ticksAgo: 0 }
+  #last = { progress: -1, cpuMs: 0, residentBytes: 0, ticksAgo: 0 }
   #progressAtFirstSlowCall: number | undefined
 
   constructor(options: WatchdogOptions, reader: OutputReader, giveUp: (status: RunnerStatus) => void) {
@@ -85,7 +87,7 @@ export class Watchdog {
     const progress = watch === undefined ? runner.chunksReceived : progressMessages
     const hasAdvanced = progress !== this.#last.progress && output.stack === undefined
     if (hasAdvanced || isAtCheckpoint) {
-      this.#last = { progress, cpuMs: usage.cpuMs, ticksAgo: 0 }
+      this.#last = { progress, ...usage, ticksAgo: 0 }
       this.#idleMs = 0
       return undefined
     }
@@ -104,11 +106,11 @@ export class Watchdog {
   }
 
   #handleSlowCall(residentBytes: number): RunnerStatus | undefined {
-    const { onSlowCall, isInstrumented } = this.#options
+    const { onSlowCall, isInstrumented, isGo } = this.#options
     const { plan, events } = this.#reader.output
     const end = createCutoffEnd('step-time', this.#timeoutMs, events.at(-1)?.at ?? 0)
     // A reused runner may still hold the garbage of earlier runs, and a recording isn't repeated in a fresh one.
-    const isFull = residentBytes > memoryLimitBytes && !isInstrumented
+    const isFull = residentBytes - (isGo ? this.#last.residentBytes : 0) > memoryLimitBytes && !isInstrumented
     const hung: RunnerStatus = { kind: isFull ? 'out-of-memory' : 'unresponsive' }
     const choice = onSlowCall?.({ version: 1, plan, events, end }) ?? 'diagnose'
     switch (choice) {

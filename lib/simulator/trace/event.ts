@@ -101,10 +101,14 @@ export type RunEnd =
   /** The file exports no function to run. */
   | { kind: 'no-program'; at: number; detail: string }
   | ({ kind: 'threw'; error: string } & AbnormalExit)
-  | ({ kind: 'stuck' } & AbnormalExit)
+  /** Only a Go program has `goFunctions`: those of its own that were running, innermost first. See `isGoLoop`. */
+  | ({ kind: 'stuck'; goFunctions?: string[] } & AbnormalExit)
   | ({ kind: 'out-of-memory'; limitMb: number } & AbnormalExit)
   /** Only in real time. */
   | { kind: 'data-race'; at: number; race: DataRace }
+
+/** Whether a goroutine never blocked. Real Go would preempt it and WebAssembly can't, so the program may be correct. */
+export const isGoLoop = (end: RunEnd): boolean => end.kind === 'stuck' && end.goFunctions !== undefined
 
 /** A race that a Go process reported, with the later access first. A crash on a map shows only one of the two. */
 export type DataRace = { node: string; accesses: RacingAccess[] }

@@ -1,5 +1,6 @@
 import { isClient, valueKey } from '../../../simulator/protocol/message.ts'
 import { spoofedSource } from '../../../simulator/protocol/parse-line.ts'
+import { isGoLoop } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { indexTrace, type Operation, type SentMessage } from '../../../simulator/trace/trace-index.ts'
@@ -63,7 +64,14 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
     workload.valid === false ||
     isAlwaysMalformed ||
     history.failedSetup !== undefined
-  const valid = isTruncated(trace) ? 'unknown' : isInvalid ? false : isConclusive ? workload.valid : 'unknown'
+  const valid =
+    isTruncated(trace) || isGoLoop(trace.end)
+      ? 'unknown'
+      : isInvalid
+        ? false
+        : isConclusive
+          ? workload.valid
+          : 'unknown'
   const isDueToOverload =
     valid !== true &&
     timing !== undefined &&

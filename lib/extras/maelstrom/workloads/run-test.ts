@@ -111,10 +111,7 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
 }
 
 async function prepareProcesses(program: TestProgram, context: TestContext): Promise<PlanRunner> {
-  const command =
-    program.kind === 'command'
-      ? program.command
-      : resolveCommand([...(await buildCommand(program.file, context)), ...program.args], context)
+  const command = await buildCommand(program, context)
   const file = program.kind === 'source' ? program.file : [command.program, ...command.args].join(' ')
   const processes = context.openProcesses(command)
   return async (plan, onProgress) => {
@@ -137,8 +134,16 @@ function mayHaveStorm(trace: Trace): boolean {
   return valid !== true || (ops.indeterminate > 0 && warnings.some(({ kind }) => kind === 'endless-traffic'))
 }
 
-/** Returns the command that runs a source file as a process. Go and TypeScript are built first. */
-async function buildCommand(file: string, context: TestContext): Promise<string[]> {
+/** Returns the command that runs a program as a process. Go and TypeScript are built first. */
+export async function buildCommand(
+  program: TestProgram,
+  context: Pick<TestContext, 'cwd' | 'env' | 'onExit'>,
+): Promise<SpawnCommand> {
+  if (program.kind === 'command') return program.command
+  return resolveCommand([...(await buildSource(program.file, context)), ...program.args], context)
+}
+
+async function buildSource(file: string, context: Pick<TestContext, 'onExit'>): Promise<string[]> {
   if (file.endsWith('js')) return [process.execPath, file]
   if (file.endsWith('.go')) {
     const program = createExecutablePath(context)

@@ -1,6 +1,6 @@
 import { gradeCommand } from '../../../../cli/commands/grade/command.ts'
 import type { CliCommand, InvocationOf } from '../../../../cli/options/definition.ts'
-import { bin, race } from '../options.ts'
+import { bin, race, real } from '../options.ts'
 
 /** The core's `grade`, plus the options that run real processes. */
 export const maelstromGradeCommand = {
@@ -13,6 +13,7 @@ export const maelstromGradeCommand = {
   options: {
     ...gradeCommand.options,
     bin: { ...bin, conflicts: ['all', 'file', 'reference', 'watch'] },
+    real: { ...real, conflicts: ['all', 'race', 'reference', 'watch'] },
     race: { ...race, conflicts: ['all'] },
   },
 } as const satisfies CliCommand

@@ -7,9 +7,11 @@ import { createReporter } from '../../../../cli/commands/grade/reporter.ts'
 import { showProgress } from '../../../../cli/printing/grading-progress.ts'
 import { printReport } from '../../../../cli/printing/print-report.ts'
 import { getExitCode } from '../../../../cli/process/exit-code.ts'
+import { UserError } from '../../../../common/user-error.ts'
 import { defaultSeed } from '../../../../course/track/default-seed.ts'
 import { resolveTask } from '../../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../../course/track/root.ts'
+import { checkProgramFile, resolveGoMainFile } from '../../../../course/workspace/program-file.ts'
 import type { GradeEvent } from '../../../../report/grade-event.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
 import { emptySourceMap } from '../../../../runtime/program/source-location.ts'
@@ -18,21 +20,26 @@ import { recordProgress } from '../../../../submission/record-grading.ts'
 import { gradeInRealTime } from '../../grading/grade-in-real-time.ts'
 import type { SpawnCommand } from '../../processes/subprocess.ts'
 import { createRaceNeedsGoError } from '../../workloads/race-check.ts'
+import { buildCommand } from '../../workloads/run-test.ts'
 import { openProcesses } from '../open-processes.ts'
-import { describeProgramWarning, resolveExecutable } from '../resolve-program.ts'
+import { describeProgramWarning, resolveExecutable, resolveProgram } from '../resolve-program.ts'
 import type { MaelstromGradeInvocation } from './command.ts'
 
-/** Grades a `--bin` program in real time. */
-export async function gradeExecutable(
-  invocation: MaelstromGradeInvocation,
-  commandLine: string[],
-): Promise<number> {
+/** Grades a `--bin` program, or a source file with `--real`, in real time. */
+export async function gradeExecutable(invocation: MaelstromGradeInvocation): Promise<number> {
   const { args, options, context } = invocation
   const [name = '', ...programArgs] = args
   if (options.race) throw createRaceNeedsGoError()
   const task = resolveTask(name, context)
-  const { command, warning } = resolveExecutable([...commandLine, ...programArgs], context)
-  if (warning) context.notify(describeProgramWarning(warning, '--file'))
+  const commandLine = [...(options.bin ?? [options.file ?? []].flat()), ...programArgs]
+  if (commandLine.length === 0)
+    throw new UserError('no-program', '--real needs a program, as in --file main.go --real.')
+  if (options.file !== undefined) checkProgramFile(resolveGoMainFile(resolve(context.cwd, options.file)))
+  const program = options.real
+    ? resolveProgram(commandLine, context)
+    : resolveExecutable(commandLine, context)
+  if (program.warning) context.notify(describeProgramWarning(program.warning, '--file'))
+  const command = await buildCommand(program, context)
   const { seed = defaultSeed } = options
   const reporter = createReporter(invocation)
   const processes = openProcesses(command, context)
@@ -42,11 +49,11 @@ export async function gradeExecutable(
     task,
     grader: await loadGrader(findPackageRoot(), task),
     seed,
-    commandLine: [...commandLine, ...programArgs],
+    commandLine,
     now: context.now,
     date: Date.now,
     diagnoseStorm: (trace: Trace) => processes.diagnoseStorm(trace),
-    ...identifyProgram(command),
+    ...identifyProgram(command, program.kind === 'source' ? program.file : undefined),
     onEvent(event: GradeEvent) {
       unreported.record(task.number, event)
       progress(event)
@@ -68,8 +75,9 @@ export async function gradeExecutable(
 }
 
 /** Guesses the source file (node.py in `python3 node.py`) and wraps its hash in a placeholder bundle. */
-function identifyProgram({ program, args, cwd }: SpawnCommand) {
+function identifyProgram({ program, args, cwd }: SpawnCommand, source: string | undefined) {
   const file =
+    source ??
     args.map((arg) => resolve(cwd, arg)).find((path) => existsSync(path) && statSync(path).isFile()) ??
     program
   const code = createHash('sha256').update(readFileSync(file)).update(JSON.stringify(args)).digest('hex')

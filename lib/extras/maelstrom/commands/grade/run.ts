@@ -8,8 +8,8 @@ import type { MaelstromGradeInvocation } from './command.ts'
 // Every `grade` loads this file before its runners start, so everything else loads on demand.
 
 export async function run(invocation: MaelstromGradeInvocation): Promise<number> {
-  const { bin, race } = invocation.options
-  if (bin !== undefined) return (await import('./executable.ts')).gradeExecutable(invocation, bin)
+  const { bin, race, real } = invocation.options
+  if (bin !== undefined || real) return (await import('./executable.ts')).gradeExecutable(invocation)
   return runCoreCommand(invocation, race ? createRaceGrading(invocation.context) : gradeAndNoteUncheckedRaces)
 }
 

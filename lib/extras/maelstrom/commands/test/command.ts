@@ -6,7 +6,7 @@ import {
   unsupportedWorkloadNames,
   workloadNames,
 } from '../../workloads/settings.ts'
-import { bin, race } from '../options.ts'
+import { bin, race, real } from '../options.ts'
 import { maelstromOptions } from './maelstrom-options.ts'
 
 export const maxTestNodes = 200
@@ -75,7 +75,7 @@ export const testCommand = {
     },
     availability: { flags: '--availability <p>', help: 'fraction of requests that must succeed, or "total"' },
     seed,
-    real: { flags: '--real', help: 'run a Go or JavaScript program in real time, without the sandbox' },
+    real,
     race,
     logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to stderr' },
     ...maelstromOptions,

@@ -8,7 +8,7 @@ import { escapeJson } from '../../../../common/escape.ts'
 import { formatFixedTime } from '../../../../common/format.ts'
 import { sanitizeLog } from '../../../../common/sanitize.ts'
 import { UserError } from '../../../../common/user-error.ts'
-import { describeLoopLog } from '../../../../report/exit-context.ts'
+import { describeExitContext, describeLoopLog } from '../../../../report/exit-context.ts'
 import { getExitReason } from '../../../../report/exit-reason.ts'
 import type { Explanation } from '../../../../report/explanation.ts'
 import { Run } from '../../../../rules/checks/run.ts'
@@ -29,7 +29,7 @@ import { openRaceChecker } from '../open-race-checker.ts'
 import { describeProgramWarning, resolveProgram } from '../resolve-program.ts'
 import type { TestInvocation } from './command.ts'
 import { maelstromOptions } from './maelstrom-options.ts'
-import { parseAvailability, parseSettings } from './settings.ts'
+import { formatRealTimeTest, parseAvailability, parseSettings } from './settings.ts'
 import { renderTestResults } from './workload-text.ts'
 
 export async function run(invocation: TestInvocation): Promise<number> {
@@ -140,8 +140,17 @@ async function runOnce(
   const uninjectedFaults = unsupportedFaults.filter((fault) =>
     settings.nemesis.some((name) => name === fault),
   )
-  const fatalError = exitReason && [exitReason.fatalError, ...describeLoopLog(trace)].join(' ')
-  const details = { fatalError, reason: analysis.reason, lateMs, uninjectedFaults, raceCheck }
+  const circumstances = exitReason?.isGoLoop ? describeExitContext(trace) : describeLoopLog(trace)
+  const fatalError = exitReason && [exitReason.fatalError, ...circumstances].join(' ')
+  const realTimeCommand = exitReason?.isGoLoop && formatRealTimeTest(options)
+  const details = {
+    fatalError,
+    realTimeCommand,
+    reason: analysis.reason,
+    lateMs,
+    uninjectedFaults,
+    raceCheck,
+  }
   if (!options.json) {
     const explanation = explainReason(analysis)
     context.print(
@@ -149,8 +158,9 @@ async function runOnce(
       ...(isFinal ? [] : ['']),
     )
   }
-  // Like `grade`, blame the machine rather than the program if it was too busy for a verdict.
-  const hasNoVerdict = valid === 'unknown' && (results.overload || results.valid === true)
+  // Like `grade`, don't blame the program if the machine or the simulator kept it from getting a verdict.
+  const hasNoVerdict =
+    valid === 'unknown' && (results.overload || exitReason?.isGoLoop || results.valid === true)
   const exitCode = valid === true ? 0 : hasNoVerdict ? 3 : 1
   return { report: { ...results, ...details, valid }, exitCode: uiExitCode || exitCode }
 }

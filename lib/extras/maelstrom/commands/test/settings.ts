@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { readNumber } from '../../../../cli/options/numbers.ts'
+import { formatBinOption } from '../../../../common/bin-option.ts'
 import { decodeText } from '../../../../common/decode-text.ts'
+import { quoteForShell } from '../../../../common/quote-for-shell.ts'
 import { UserError } from '../../../../common/user-error.ts'
 import { type TestSettings, toTestSettings } from '../../workloads/settings.ts'
-import { maxTestNodes, type TestInvocation } from './command.ts'
+import { maxTestNodes, type TestInvocation, testCommand } from './command.ts'
 
 export function parseAvailability(text: string | undefined): number | undefined {
   if (text === undefined) return undefined
@@ -27,6 +29,16 @@ export function parseSettings(options: TestInvocation['options'], cwd: string): 
   return nodeIds
     ? { ...toTestSettings({ ...options, workload, nodeCount: nodeIds.length }), nodeIds }
     : toTestSettings({ ...options, workload })
+}
+
+/** The same test, with --real. */
+export function formatRealTimeTest({ bin = [], ...options }: TestInvocation['options']): string {
+  const words = Object.entries(testCommand.options).flatMap(([name, { flags }]) => {
+    const flag = /--[\w-]+/.exec(flags)?.[0]
+    const values = [options[name as keyof typeof options] ?? []].flat()
+    return values.map((value) => (typeof value === 'boolean' ? flag : `${flag} ${quoteForShell(`${value}`)}`))
+  })
+  return `npx workbench test ${words.join(' ')} --real ${formatBinOption(bin)}`
 }
 
 function parseNodeIds(

@@ -1,6 +1,7 @@
 import { formatJson, formatPercent } from '../../../../common/format.ts'
 import type { RenderOptions } from '../../../../render/format/render-options.ts'
 import { renderTable } from '../../../../render/format/simple-table.ts'
+import { renderSuggestedCommand } from '../../../../render/format/suggested-command.ts'
 import {
   formatDuration,
   formatMetric,
@@ -12,7 +13,7 @@ import {
 } from '../../../../render/format/text.ts'
 import { renderExplanation } from '../../../../render/pictures/explanation/explanation.ts'
 import { renderFatalError, renderUninjectedFaults } from '../../../../render/print/report-text.ts'
-import { dataRaceVerdict } from '../../../../render/wording/verdict-wording.ts'
+import { dataRaceVerdict, goLoopVerdict } from '../../../../render/wording/verdict-wording.ts'
 import { explainDataRace } from '../../../../report/data-race.ts'
 import { describeStackTrace } from '../../../../report/exit-context.ts'
 import type { Explanation } from '../../../../report/explanation.ts'
@@ -30,6 +31,8 @@ import type { TestWarning } from '../../workloads/warnings.ts'
 type TestRunDetails = {
   settings: TestSettings
   fatalError: string | undefined
+  /** Set if a Go loop left no verdict. */
+  realTimeCommand?: string | undefined
   elapsedMs: number
   reason: FailureDetails | undefined
   explanation: Explanation | undefined
@@ -89,6 +92,10 @@ export function renderTestResults(
     ...(explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : []),
     ...renderTestNotes(results, reason, style),
   ]
+  if (details.realTimeCommand) {
+    const label = 'Test it in real time, without the sandbox:'
+    return [...summary, '', ...renderSuggestedCommand(label, details.realTimeCommand, style)]
+  }
   // Omit the statistics: without final reads, values still in flight would be listed as lost.
   if (fatalError !== undefined)
     return [...summary, ...(isTruncated && !lateMs ? ['', ...wrap(slowDownHint, width)] : [])]
@@ -121,11 +128,12 @@ export function renderTestResults(
 
 function describeTestVerdict(
   { valid, overload }: TestResults,
-  { raceCheck, reason, lateMs }: TestRunDetails,
+  { raceCheck, reason, lateMs, realTimeCommand }: TestRunDetails,
   isTruncated: boolean,
 ): string {
   if (raceCheck?.kind === 'race') return dataRaceVerdict
   if (raceCheck?.kind === 'unfinished' && valid === true) return uncheckedVerdict
+  if (realTimeCommand) return goLoopVerdict
   // In real time, a storm is found only after the run.
   if (lateMs && reason?.reason === 'message-loop') return stormVerdict
   return overload ? overloadVerdict : isTruncated ? truncatedVerdict : verdicts[`${valid}`]
