@@ -31,6 +31,8 @@ export function formatExerciseCommand(
   const options = Object.entries(test).map(
     ([name, value]) => ` --${name.replace(/[A-Z]/g, '-$&').toLowerCase()} ${value}`,
   )
+  // `test` would simulate a source file that was graded in real time.
+  if (commandLine?.some((word) => /\.(go|[mc]?[jt]s)$/i.test(word))) options.push(' --real')
   const binOption = formatBinOption((commandLine ?? [file]).map(sanitize))
   return `npx workbench test -w ${workload}${options.join('')} ${binOption}`
 }

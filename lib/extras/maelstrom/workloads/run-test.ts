@@ -50,12 +50,11 @@ export type TestProgram =
 
 type PlanRunner = (plan: Plan, onProgress: (ms: number) => void) => Promise<TestRunResult>
 
-/** Builds the program once, for any number of runs. They're simulated if possible, and use real processes otherwise. */
+/** Builds the program once, for any number of runs. Source is simulated, without its arguments, unless real time is forced. */
 export async function prepareTest(program: TestProgram, context: TestContext): Promise<TestRunner> {
   const { showStatus, forceRealTime } = context
   showStatus(program.kind === 'source' && program.file.endsWith('.go') ? 'Building' : 'Starting')
-  // The simulator can't pass arguments.
-  const isSimulated = program.kind === 'source' && program.args.length === 0 && !forceRealTime
+  const isSimulated = program.kind === 'source' && !forceRealTime
   const preparing = isSimulated
     ? prepareSimulation(program.file, context)
     : prepareProcesses(program, context)

@@ -8,13 +8,16 @@ const cwd = createTempDir({
       const { src, dest, body } = JSON.parse(line)
       console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo } }))
     })`,
+  'upper.JS': '#!/usr/bin/env node\n',
 })
 const test = 'test -w echo --node-count 1 --time-limit 1 --json'
 
 it.concurrent.each(['--bin node -- --no-warnings echo.cjs', '--bin -- node --no-warnings echo.cjs'])(
   'test passes the flag in %s to the program',
   async (bin) => {
-    const { ops, workload } = JSON.parse((await runWorkbench(`${test} ${bin}`, { cwd })).stdout)
+    const { stdout, stderr } = await runWorkbench(`${test} ${bin}`, { cwd })
+    const { ops, workload } = JSON.parse(stdout)
+    expect(stderr).toContain('without the sandbox')
     expect(ops.ok).toBeGreaterThan(0)
     expect(workload.errors).toEqual([])
   },
@@ -23,6 +26,10 @@ it.concurrent.each(['--bin node -- --no-warnings echo.cjs', '--bin -- node --no-
 it.each([
   [`${test} --bin node --no-warnings echo.cjs`, 'flags go after --'],
   ['grade 0.1 --bin node --no-warnings echo.cjs --no-color', 'flags go after --'],
+  [`${test} --bin echo.cjs foo`, 'add --real'],
+  [`${test} --bin node echo.cjs -- --fast`, 'add --real'],
+  [`${test} --bin upper.JS`, 'add --real'],
+  ['test 0.1 --bin echo.cjs', 'add --real'],
   ['test --bin node -w echo echo.cjs', 'arguments go right after its name'],
   [
     ['grade', '0.1', '--bin', 'node --no-warnings echo.cjs', '--json'],

@@ -28,6 +28,7 @@ import { openProcesses } from '../open-processes.ts'
 import { openRaceChecker } from '../open-race-checker.ts'
 import { describeProgramWarning, resolveProgram } from '../resolve-program.ts'
 import type { TestInvocation } from './command.ts'
+import { guardSandbox } from './guard-sandbox.ts'
 import { maelstromOptions } from './maelstrom-options.ts'
 import { formatRealTimeTest, parseAvailability, parseSettings } from './settings.ts'
 import { renderTestResults } from './workload-text.ts'
@@ -37,8 +38,10 @@ export async function run(invocation: TestInvocation): Promise<number> {
   const { bin = [], json, real = false, open, testCount = 1 } = options
   const hasWorkloadOptions = Object.keys(options).some((key) => !(key in maelstromGradeCommand.options))
   const [task] = invocation.args
-  if (!hasWorkloadOptions && (task !== undefined || bin.length === 0))
+  if (!hasWorkloadOptions && (task !== undefined || bin.length === 0)) {
+    guardSandbox(invocation, { isTask: true })
     return grade({ ...invocation, args: supplyTask(maelstromGradeCommand, invocation) })
+  }
   if (task !== undefined)
     throw new UserError(
       'task-and-workload',
@@ -55,6 +58,7 @@ export async function run(invocation: TestInvocation): Promise<number> {
   const availability = parseAvailability(options.availability)
   limitTestMemory(settings)
   const program = resolveProgram(bin, context)
+  guardSandbox(invocation, { isTask: false })
   if (program.warning) context.notify(describeProgramWarning(program.warning, '--bin'))
   notifyIgnoredOptions(invocation)
   const races = await checkRaces(program, settings, invocation)
