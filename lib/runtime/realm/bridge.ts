@@ -21,6 +21,7 @@ export type HostBridge = {
   incarnation: number
   env: Environment
   maxMessageBytes: number
+  initTimeoutMs?: number | undefined
   /** See `NodePort`. */
   skipStackTraces: boolean
   /** Creates the host objects that message bodies are copied into. */

@@ -247,6 +247,7 @@ function createBridge(
     incarnation: host.incarnation,
     env,
     maxMessageBytes: host.maxMessageBytes,
+    initTimeoutMs: host.initTimeoutMs,
     jsonFactory: defaultJsonFactory,
     send: (dest, body, size, msgId, inReplyTo) =>
       catchHostError(() => host.send(dest, body, size, msgId, inReplyTo)),

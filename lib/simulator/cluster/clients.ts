@@ -3,7 +3,7 @@ import { appendToRead, computeContext } from '../protocol/read-modify-write.ts'
 import type { PlannedOperation } from '../trace/plan.ts'
 import { type Micros, type Rank, toMicros } from './event-queue.ts'
 
-const clientTimeoutMs = 5000
+export const clientTimeoutMs = 5000
 
 export type ClientHost = {
   now(): Micros

@@ -9,6 +9,7 @@ export type NodeHost = {
   incarnation: number
   /** Compared with the size estimate from `copyBody`. */
   maxMessageBytes: number
+  initTimeoutMs?: number | undefined
   /**
    * Takes ownership of `body`, sets its IDs and sends it. Throws if `dest` can't be an ID. Throws `RunAborted`
    * if the run has ended, which the caller must propagate.

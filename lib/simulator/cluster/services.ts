@@ -1,3 +1,4 @@
+import { unquoteBigIntegers } from '../protocol/big-integers.ts'
 import { canonicalJson } from '../protocol/canonical-json.ts'
 import { type Body, isService, type Json, type Message } from '../protocol/message.ts'
 import { createRng, type Rng } from '../random.ts'
@@ -73,19 +74,17 @@ export class MaelstromServices {
 
 /** Runs a key-value request against the key's value, which is undefined if the key doesn't exist. */
 function execute(service: string, current: Json | undefined, body: Body): { reply: Body; written?: Json } {
-  const { key = null, value = null, from = null, to = null } = body
+  const { value = null, from = null, to = null } = body
   switch (body.type) {
     case 'read':
-      return {
-        reply: current === undefined ? createMissingKeyError(key) : { type: 'read_ok', value: current },
-      }
+      return { reply: current === undefined ? missingKeyError : { type: 'read_ok', value: current } }
     case 'write':
       return { reply: { type: 'write_ok' }, written: value }
     case 'cas':
-      if (current === undefined && body.create_if_not_exists !== true)
-        return { reply: createMissingKeyError(key) }
+      if (current === undefined && (body.create_if_not_exists ?? false) === false)
+        return { reply: missingKeyError }
       if (current !== undefined && canonicalJson(current) !== canonicalJson(from)) {
-        const text = `expected ${canonicalJson(from)}, but had ${canonicalJson(current)}`
+        const text = `current value ${toEdn(current)} is not ${toEdn(from)}`
         return { reply: { type: 'error', code: 22, text } }
       }
       return { reply: { type: 'cas_ok' }, written: to }
@@ -94,8 +93,16 @@ function execute(service: string, current: Json | undefined, body: Body): { repl
   }
 }
 
-function createMissingKeyError(key: Json): Body {
-  return { type: 'error', code: 20, text: `key ${canonicalJson(key)} does not exist` }
+/** Nodes match on the text of errors, so it's the same as in Maelstrom's service.clj. */
+const missingKeyError: Body = { type: 'error', code: 20, text: 'key does not exist' }
+
+/** Prints a value as Clojure does. */
+function toEdn(value: Json): string {
+  if (value === null) return 'nil'
+  if (Array.isArray(value)) return `[${value.map(toEdn).join(' ')}]`
+  if (typeof value !== 'object') return unquoteBigIntegers(JSON.stringify(value))
+  const entries = Object.entries(value).map((entry) => entry.map(toEdn).join(' '))
+  return `{${entries.join(', ')}}`
 }
 
 function createUnsupportedError(service: string, { type }: Body): Body {

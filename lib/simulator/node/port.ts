@@ -3,6 +3,8 @@ import type { DiscardReason } from '../trace/event.ts'
 export type NodePort = {
   /** Capturing a stack trace costs more than sending a message. Set this if error locations aren't needed. */
   skipStackTraces?: boolean
+  /** How long a stdin/stdout node may take to reply to `init`, if not as long as in Maelstrom. */
+  initTimeoutMs?: number | undefined
   id: string
   nodeIds: string[]
   /** Defaults to a copy of `nodeIds` without `id`. */

@@ -26,8 +26,8 @@ const { stringify } = JSON
 /** Observer queries use message IDs above any that a plan uses. */
 const baseMsgId = 1_000_000_000
 
-/** Measured from the first message that has to wait for `init_ok`. */
-export const initTimeoutMs = 5000
+/** As in Maelstrom. Measured from the first message that has to wait for `init_ok`. */
+export const initTimeoutMs = 10_000
 
 /** Maelstrom ignores a misaddressed `init_ok`, so a correct one may still follow. */
 const initCorrectionMs = 100
@@ -38,7 +38,7 @@ const initCorrectionMs = 100
  */
 const untyped = 'untyped'
 
-type LinePort = Pick<NodePort, 'id' | 'nodeIds' | 'send' | 'fail'>
+type LinePort = Pick<NodePort, 'id' | 'nodeIds' | 'send' | 'fail' | 'initTimeoutMs'>
 
 export type StdioProgram = {
   /** Writes a serialized message of the given type to standard input. */
@@ -61,6 +61,7 @@ export class StdioNode {
   #isReady = false
   #lastMsgId = baseMsgId
   #firstQueryId = 0
+  #lineCount = 0
   readonly #changes = new ChangeTracker()
   #cachedReplies: object[] = []
   #onQueryReply: (index: number, body: object) => void = () => {}
@@ -85,13 +86,14 @@ export class StdioNode {
       this.#port.send(src, { type: 'error', code: 12, text: contractViolation }, undefined, body.msg_id)
       return
     }
+    const timeoutMs = this.#port.initTimeoutMs ?? initTimeoutMs
     // The queue is flushed shortly after `init_ok`, and nothing may overtake it until then.
     if ((this.#isReady && this.#queued.length === 0) || isService(src)) this.#write(message)
     else if (this.#queued.push(message) === 1)
       this.#failUnlessReady(
-        initTimeoutMs,
+        timeoutMs,
         () =>
-          `did not reply to "init" with "init_ok" within ${initTimeoutMs / 1000} s${this.#program.describeSilence()}`,
+          `did not reply to "init" with "init_ok" within ${timeoutMs / 1000} s${this.#program.describeSilence()}`,
       )
   }
 
@@ -145,7 +147,10 @@ export class StdioNode {
     // Any client request could make a buggy program duplicate or drop a value.
     if (isClient(src)) this.#changes.invalidate()
     const payload = body.type === untyped ? body.body : body
-    this.#program.writeLine(unquoteBigIntegers(stringify({ src, dest, body: payload })), body.type)
+    this.#program.writeLine(
+      unquoteBigIntegers(stringify({ id: this.#nextId(), src, dest, body: payload })),
+      body.type,
+    )
   }
 
   #send({ dest, body }: OutgoingMessage): void {
@@ -170,13 +175,19 @@ export class StdioNode {
     this.#port.send(dest, sent, isClient(dest) ? msg_id : (msg_id ?? undefined), in_reply_to ?? undefined)
   }
 
+  /** Maelstrom gives each message an `id` that is unique in the cluster. */
+  #nextId(): number {
+    const { id, nodeIds } = this.#port
+    return this.#lineCount++ * nodeIds.length + nodeIds.indexOf(id)
+  }
+
   #exists(id: string): boolean {
     return isClient(id) || this.#port.nodeIds.includes(id) || isService(id)
   }
 
   #sendHarnessRequest(body: Body, msgId: number): void {
     const message = { src: harnessClientId, dest: this.#port.id, body: { ...body, msg_id: msgId } }
-    this.#program.writeLine(stringify(message), body.type)
+    this.#program.writeLine(stringify({ id: this.#nextId(), ...message }), body.type)
   }
 
   #handleQueryReply({ msg_id: _id, in_reply_to: requestId = 0, ...body }: Body): void {

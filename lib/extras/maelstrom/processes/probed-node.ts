@@ -14,6 +14,7 @@ const maxMessages = 10_000
 export class ProbedNode {
   readonly sent: Message[] = []
   readonly #process: ReturnType<SpawnProbe>
+  #nextId = 0
   #settleRequest = (_hasReplied: boolean) => {}
 
   constructor(spawn: SpawnProbe) {
@@ -40,7 +41,7 @@ export class ProbedNode {
   }
 
   deliver({ src, dest, body }: Message): void {
-    this.#process.write(JSON.stringify({ src, dest, body }))
+    this.#process.write(JSON.stringify({ id: this.#nextId++, src, dest, body }))
   }
 
   stop(): Promise<void> {

@@ -11,6 +11,8 @@ import {
   rectangularGridTopology,
   treeTopology,
 } from '../../../rules/scenarios/topologies.ts'
+import { clientTimeoutMs } from '../../../simulator/cluster/clients.ts'
+import { initTimeoutMs } from '../../../simulator/node/stdio-node.ts'
 import { type Body, serviceIds } from '../../../simulator/protocol/message.ts'
 import { createRng, type Rng } from '../../../simulator/random.ts'
 import type { Fault, Latency, Plan, PlannedOperation, Topology } from '../../../simulator/trace/plan.ts'
@@ -73,13 +75,18 @@ function planRequests(
   rng: Rng,
 ): PlannedOperation[] {
   const operations: PlannedOperation[] = []
+  let writes = 0
   for (let at = randomInterval(rate, rng); at < timeLimitMs; at += randomInterval(rate, rng)) {
     const index = operations.length
+    const body = createRequest(workload, writes, rng)
+    if (body.type !== 'read') writes++
     operations.push({
       at,
       notAfter: timeLimitMs,
       ...assignClient(index % clients, nodes),
-      body: createRequest(workload, index, rng),
+      body,
+      // Maelstrom's clients start after `init_ok`. Ours don't wait, so a first request outlasts the timeout of `init`.
+      ...(index < clients && at < initTimeoutMs - clientTimeoutMs && { timeoutMs: initTimeoutMs - at }),
     })
   }
   return operations
@@ -105,17 +112,18 @@ function assignClient(client: number, nodes: string[]): { client: string; node: 
   return { client: `c${client + 1}`, node: nodes[client % nodes.length] as string }
 }
 
-function createRequest(workload: WorkloadName, index: number, rng: Rng): Body {
-  const isRead = rng() < 0.5
+function createRequest(workload: WorkloadName, writes: number, rng: Rng): Body {
+  // Maelstrom's g-counter drops the negative half of pn-counter's adds.
+  const isRead = rng() < (workload === 'g-counter' ? 2 / 3 : 0.5)
   switch (workload) {
     case 'echo':
       return { type: 'echo', echo: `Please echo ${Math.floor(rng() * 128)}` }
     case 'unique-ids':
       return { type: 'generate' }
     case 'broadcast':
-      return isRead ? { type: 'read' } : { type: 'broadcast', message: index }
+      return isRead ? { type: 'read' } : { type: 'broadcast', message: writes }
     case 'g-set':
-      return isRead ? { type: 'read' } : { type: 'add', element: index }
+      return isRead ? { type: 'read' } : { type: 'add', element: writes }
     case 'g-counter':
       return isRead ? { type: 'read' } : { type: 'add', delta: Math.floor(rng() * 5) }
     case 'pn-counter':
@@ -134,7 +142,7 @@ function renameNodes(topology: Topology, nodes: string[]): Topology {
 function buildTopology(name: TopologyName, count: number): Topology {
   switch (name) {
     case 'grid':
-      return rectangularGridTopology(count, Math.ceil(Math.sqrt(count)))
+      return buildGrid(count)
     case 'line':
       return lineTopology(count)
     case 'total':
@@ -147,6 +155,16 @@ function buildTopology(name: TopologyName, count: number): Topology {
     case 'tree4':
       return treeTopology(count, 4)
   }
+}
+
+/** Lists each node's neighbors in Maelstrom's order: below, above, right and left. */
+function buildGrid(count: number): Topology {
+  const side = Math.ceil(Math.sqrt(count))
+  const grid = Object.entries(rectangularGridTopology(count, side)).map(([id, neighbors]) => {
+    const order = [side, -side, 1, -1].map((offset) => `n${Number(id.slice(1)) + offset}`)
+    return [id, neighbors.toSorted((a, b) => order.indexOf(a) - order.indexOf(b))]
+  })
+  return Object.fromEntries(grid)
 }
 
 /** Alternates faults with fault-free intervals. The first fault always starts in the first half of the test. */

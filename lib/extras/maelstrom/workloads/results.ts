@@ -51,7 +51,7 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
       msgsPerOp: sendCount / Math.max(1, operations.length),
     }
   }
-  const okFraction = count('ok') / Math.max(1, operations.length)
+  const okFraction = operations.length === 0 ? 1 : count('ok') / operations.length
   const isAvailable = okFraction >= (availability ?? 0)
   // As in Jepsen, each request type must succeed at least once. Otherwise rejecting every write would be valid.
   const succeeded = new Set(operations.filter(isOk).map(({ request }) => request.type))

@@ -1,11 +1,12 @@
 import { UserError } from '../../../common/user-error.ts'
+import { nodeIds } from '../../../rules/scenarios/topologies.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 
 /** Options for `workbench test`. Names and meanings follow Maelstrom. */
 export type TestSettings = {
   workload: WorkloadName
   nodes: number
-  /** One ID per node. By default they're numbered from n0, as with Maelstrom's --node-count. */
+  /** One ID per node. As in Maelstrom, they're n1 to n5 by default, but --node-count leaves them out and numbers nodes from n0. */
   nodeIds?: string[]
   clients: number
   /** How long clients send requests. Then all faults end, and each client makes a final read after a recovery period. */
@@ -51,6 +52,7 @@ export function toTestSettings(options: TestOptions): TestSettings {
     workload: options.workload as WorkloadName,
     topology: topology as TopologyName,
     nodes: nodeCount,
+    ...(options.nodeCount === undefined && { nodeIds: nodeIds(nodeCount) }),
     clients: parseConcurrency(options.concurrency ?? '1n', nodeCount),
     rate,
     loss,

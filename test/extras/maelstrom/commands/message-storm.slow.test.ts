@@ -72,7 +72,7 @@ it('explains that missing values arrived after the final reads', async () => {
     const spread = (value) => node.peers.forEach((peer) => queue.push([peer, { type: 'gossip', value }]))
     node.on('gossip', ({ value }) => { known.add(value) })
     node.every(700, () => { if (queue.length > 0) node.send(...queue.shift()) })`,
-    ...['--rate', '30'],
+    ...['--rate', '30', '--node-count', '5'],
   )
   expect(code).toBe(1)
   expect(collapseWhitespace(stdout)).toMatch(/still (spreading|propagating).* 20\.27 s/)

@@ -108,7 +108,7 @@ it.each([
   ['reads and then writes', "type: 'write', value: from + delta", 'lost-update'],
 ])('catches a seq-kv counter that %s', async (_, update, reason) => {
   const results = await getResults(
-    '-w g-counter --node-count 10 --rate 20 --time-limit 2',
+    '-w g-counter --node-count 10 --rate 20 --time-limit 2 --test-count 5',
     createKvCounter(update),
   )
   expect(results).toMatchObject({ valid: false, reason: { reason } })
@@ -128,4 +128,39 @@ it.each([
 ])('allows 5 s for a final read that takes %d ms', async (ms, finalReads) => {
   const program = `const handlers = { read: (_, reply) => setTimeout(() => reply({ value: 0 }), ${ms}) }`
   expect((await getResults('-w g-counter --node-count 1', program)).workload.finalReads).toEqual(finalReads)
+})
+
+// The expected values below come from Maelstrom's source.
+
+it.each([
+  [9900, true],
+  [10_100, false],
+])('allows 10 s for an init that takes %d ms', async (ms, valid) => {
+  const program = `const { log } = console
+    console.log = (line) => (line.includes('init_ok') ? setTimeout(log, ${ms}, line) : log(line))
+    const handlers = { echo: ({ echo }, reply) => reply({ echo }) }`
+  expect((await getResults('-w echo --node-count 1 --rate 100 --time-limit 1', program)).valid).toBe(valid)
+})
+
+it('gives every message an id that is unique in the cluster', async () => {
+  const cwd = createTempDir({
+    'node.cjs': `require('readline').createInterface(process.stdin).on('line', (line) => {
+      const { id, src, dest, body } = JSON.parse(line)
+      console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + '_ok', in_reply_to: body.msg_id, id } }))
+    })`,
+  })
+  expect((await runWorkbench('test -w unique-ids --bin node.cjs', { cwd })).code).toBe(0)
+})
+
+it("words a store's errors as Maelstrom does", async () => {
+  const program = `const handlers = {
+    init() {
+      send('lin-kv', { type: 'read', key: 1, msg_id: 1 })
+      send('lin-kv', { type: 'write', key: 1, value: { a: [1, null], b: 2 }, msg_id: 2 })
+      send('lin-kv', { type: 'cas', key: 1, from: 'x', to: 0, msg_id: 3 })
+    },
+    error: ({ text }) => console.error(text),
+  }`
+  const { stderr } = await runTest('-w echo --node-count 1 --rate 0 --log-stderr', program)
+  expect(stderr).toBe('n0: key does not exist\nn0: current value {"a" [1 nil], "b" 2} is not "x"\n')
 })

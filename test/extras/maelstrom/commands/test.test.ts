@@ -22,7 +22,7 @@ it('injects a partition even in a short test, and explains the lost value', asyn
 it('enforces --availability', async () => {
   const cwd = createTempDir({
     'node.js': `export default (node) => node.on('generate', () =>
-      node.id === 'n0' ? { type: 'error', code: 11, text: 'unavailable' } : { type: 'generate_ok', id: Math.random() })`,
+      node.id === 'n1' ? { type: 'error', code: 11, text: 'unavailable' } : { type: 'generate_ok', id: Math.random() })`,
   })
   const testWithAvailability = (availability: string) =>
     runWorkbench(['test', '-w', 'unique-ids', '--bin', 'node.js', '--availability', availability], { cwd })
@@ -50,7 +50,7 @@ it('fails a node that rejects every write, and shows its error and log', async (
     '--log-stderr',
   )
   expect(collapseWhitespace(stdout)).toMatch(/error 11.*try later/)
-  expect(stderr).toContain('n0: rejecting\n')
+  expect(stderr).toContain('n1: rejecting\n')
   expect(code).toBe(1)
 })
 

@@ -107,7 +107,7 @@ describe('an overloaded machine', () => {
     expect(computeTestResults(endAt(0), undefined, { ...starved, startupTimedOut: true }).valid).toBe(
       'unknown',
     )
-    expect(computeTestResults(endAt(5000), undefined, starved).valid).toBe('unknown')
+    expect(computeTestResults(endAt(10_000), undefined, starved).valid).toBe('unknown')
     expect(computeTestResults(endAt(0), undefined, starved).valid).toBe(false)
   })
 })
