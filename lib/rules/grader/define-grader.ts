@@ -62,10 +62,11 @@ export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[
     isGeneratedPlan(spec, run.plan) && listPlanValues(run.plan).some(isAmbiguousValue)
       ? skip("this run's values can't be told from other fields of a message")
       : evaluate(run)
-  const checks = addStormRule(spec.checks).map(({ only = names, except = [], modes = [], ...rest }) => ({
+  const checks = addStormRule(spec.checks).map(({ only, except = [], modes = [], ...rest }) => ({
     ...rest,
+    ...(only && { namesScenarios: true }),
     ...(modes.includes('searches-messages') && { evaluate: unlessAmbiguous(rest.evaluate) }),
-    scenarios: only.filter((name) => !except.includes(name)),
+    scenarios: (only ?? names).filter((name) => !except.includes(name)),
     modes,
   }))
   const isNetworkReliable = !spec.scenarios.some(

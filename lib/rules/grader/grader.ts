@@ -147,6 +147,8 @@ export type CheckMode =
   | 'storm'
 
 export type Check = {
+  /** Set if the check was written for its `scenarios`, so that it counts in real time only if they ran. */
+  namesScenarios?: boolean
   /** Entries with the same ID and name are parts of one requirement, and are reported as one check. */
   id: string
   /** Must match the check's name in the task description. */

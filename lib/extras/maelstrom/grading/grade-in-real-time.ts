@@ -7,7 +7,7 @@ import { finishGrading, type GradeResult } from '../../../grading/grade/result.t
 import { runScenarios } from '../../../grading/grade/run-scenarios.ts'
 import { decideVerdict } from '../../../grading/grade/verdict.ts'
 import { type Execution, integersOnly } from '../../../rules/grader/execution.ts'
-import type { Grader } from '../../../rules/grader/grader.ts'
+import type { Check, Grader } from '../../../rules/grader/grader.ts'
 import { toIntegerGrader } from '../../../rules/grader/integer-grader.ts'
 import { type PlannedRun, planRuns } from '../../../rules/grader/planned-runs.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
@@ -86,6 +86,7 @@ export async function gradeInRealTime(
   const judgment = await decideVerdict(job, await runScenarios(job))
   const result = await reportJudgment(job, judgment)
   const graded = finishGrading(job, await addDebrief(job, judgment, addStackTrace(result, runWithStackTrace)))
+  const partlyTested = findPartlyTestedChecks(options.grader, runs)
   const { endedIn, originalExercise, ...report } = graded.report
   return {
     ...graded,
@@ -97,6 +98,7 @@ export async function gradeInRealTime(
       }),
       checks: report.checks.map((check) => ({
         ...omitReplayId(skipUnconfirmedStar(check, lastRuns.get(check.scenario))),
+        ...(check.required && check.status === 'passed' && partlyTested.has(check.id) && heldSoFar),
         ...(options.grader.checks.every(
           ({ id, modes }) => id !== check.id || modes.includes('exact-timing'),
         ) && {
@@ -111,6 +113,26 @@ export async function gradeInRealTime(
       },
     },
   }
+}
+
+const heldSoFar = {
+  status: 'skipped',
+  heldSoFar: true,
+  message: 'It held so far, but some of its scenarios need the simulator.',
+} as const
+
+/** The IDs of the checks that have a part which needs exact timing, or names a handwritten scenario that doesn't run. */
+export function findPartlyTestedChecks({ checks, scenarios }: Grader, runs: PlannedRun[]): Set<string> {
+  const omitted = scenarios
+    .filter(
+      ({ name, limit, faultModel }) =>
+        !limit && !faultModel && !runs.some(({ plan }) => plan.scenario === name),
+    )
+    .map(({ name }) => name)
+  const isPartlyTested = (part: Check) =>
+    part.modes.includes('exact-timing') ||
+    (part.namesScenarios && part.scenarios.some((name) => omitted.includes(name)))
+  return new Set(checks.filter(isPartlyTested).map(({ id }) => id))
 }
 
 function omitReplayId<Run extends { replay?: string | undefined }>({

@@ -18,6 +18,7 @@ import {
 } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { containsValue } from '../../../simulator/trace/trace-index.ts'
 
 type Send = EventOf<'send'>
 
@@ -69,7 +70,7 @@ function isRepetitive(events: TraceEvent[], length: number): boolean {
 }
 
 /** Shows the message loop if the run has one, and otherwise the most frequent message. */
-export function explainMessageStorm({ events, end, messageLoop }: Trace): Violation {
+export function explainMessageStorm({ plan, events, end, messageLoop }: Trace): Violation {
   if (messageLoop?.length)
     return fail({ reason: 'message-loop', message: describeMessageLoop(messageLoop), at: end.at, steps: [] })
   const sends = getRecentSends(events.length, events)
@@ -82,8 +83,17 @@ export function explainMessageStorm({ events, end, messageLoop }: Trace): Violat
     reason: 'message-loop',
     message: `${total} The messages form a loop, each causing the next:`,
     at: loop[0]?.at,
+    value: findLoopingValue(loop, plan),
     steps: loop.map((send) => step.event(send, `${describeSend(send)}.`)),
   })
+}
+
+/** A client's value that the loop forwards at every hop. A loop with a reply has another cause, whatever it carries. */
+function findLoopingValue(loop: Send[], { operations }: Plan): number | undefined {
+  return operations
+    .map(({ body }) => body.message ?? body.element)
+    .filter((value) => typeof value === 'number')
+    .find((value) => loop.every(({ body }) => body.in_reply_to === undefined && containsValue(body, value)))
 }
 
 function describeMostFrequent(sends: Send[]): Step | undefined {

@@ -33,6 +33,9 @@ it.each([
   ],
 ])('stops a node that %s, and shows the loop', async (_, program, flags) => {
   const { stdout, code } = await testBroadcast(program, ...flags)
+  expect(collapseWhitespace(stdout)).toContain(
+    program === forwardsDuplicates ? 'Forward a value only if' : "don't reply to a reply",
+  )
   expect(collapseWhitespace(stdout)).toMatch(/▶.*?(n\d) sent .* \1 sent \S+ to n\d.*--real/)
   expect(code).toBe(1)
 })

@@ -6,6 +6,7 @@ import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import {
   findOmittedRuns,
+  findPartlyTestedChecks,
   findUninjectedFaults,
   planRealTimeRuns,
   toRealTimeGrader,
@@ -49,4 +50,13 @@ it('reports the scenarios and the generated runs that it leaves out', async () =
     limits: expect.arrayContaining([expect.stringContaining('values')]),
     generatedRuns: (find('generated')?.seeds ?? 0) - 1,
   })
+})
+
+it.each([
+  // 4.1's permutations take 32 nodes.
+  ['4.1', ['merge-laws']],
+  ['0.1', []],
+])("doesn't count the checks of %s whose own scenarios it leaves out", async (task, ids) => {
+  const { grader: taskGrader } = await loadTask(task)
+  expect([...findPartlyTestedChecks(taskGrader, planRealTimeRuns(taskGrader, 1))]).toEqual(ids)
 })

@@ -98,7 +98,7 @@ export function renderTestResults(
   }
   // Omit the statistics: without final reads, values still in flight would be listed as lost.
   if (fatalError !== undefined)
-    return [...summary, ...(isTruncated && !lateMs ? ['', ...wrap(slowDownHint, width)] : [])]
+    return [...summary, ...(isTruncated && !lateMs ? ['', ...wrap(adviseOnTraffic(reason), width)] : [])]
   return [
     ...summary,
     ...(results.availability?.valid === false
@@ -155,6 +155,15 @@ function describeRaceOutcome(
     case 'unfinished':
       return [describeRaceCheck(raceCheck)]
   }
+}
+
+function adviseOnTraffic(failure: FailureDetails | undefined): string {
+  if (failure?.reason !== 'message-loop') return slowDownHint
+  const cause =
+    failure.value === undefined
+      ? "every message causes another. End the exchange: don't reply to a reply, and don't send what a peer already has."
+      : `known values, such as ${failure.value}, are forwarded again. Forward a value only if it isn't in a set of seen values.`
+  return `Likely cause: ${cause} ${slowDownHint}`
 }
 
 const runOutcomes = { true: 'is valid', false: 'is invalid too', unknown: 'has no verdict' }
