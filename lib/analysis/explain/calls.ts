@@ -93,9 +93,10 @@ export class CallIndex {
     return this.#getDetails(node).timers
   }
 
+  /** The timer that started the call, as opposed to an immediate that was set and fired within it. */
   firedTimer(call: RecordedCall): CodeTimer | undefined {
     return call.timers?.some(({ kind }) => kind === 'fired')
-      ? this.timersOf(call.node).find(({ firings }) => firings.includes(call))
+      ? this.timersOf(call.node).find(({ setBy, firings }) => setBy !== call && firings.includes(call))
       : undefined
   }
 

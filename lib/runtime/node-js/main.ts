@@ -1,10 +1,17 @@
 import type { NodePort } from '../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import { StdioNode } from '../../simulator/node/stdio-node.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
 import { protocolViolation, truncateLine } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import { maxStdioLogLines } from '../../simulator/trace/plan.ts'
-import type { LoadedProgram, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
+import type {
+  LoadedProgram,
+  MessageReceiver,
+  ProcessInfo,
+  ProgramFactory,
+  WasmContext,
+} from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
 import { runGo } from './go.ts'
 import { startProcess } from './process.ts'
@@ -61,7 +68,27 @@ export function run(
       : `. It wrote ${truncateLine(output.partialLine)} without a trailing newline`
   }
   const after = (ms: number, task: () => void) => runtime.setTimer(ms, task, false, 'init')
-  const node = new StdioNode(port, { writeLine, after, describeSilence })
+  let unansweredReads = 0
+  const send: NodePort['send'] = (dest, body, msgId, inReplyTo) => {
+    if (isClient(dest)) unansweredReads = 0
+    port.send(dest, body, msgId, inReplyTo)
+  }
+  const { id, nodeIds, fail } = port
+  const node = new StdioNode({ id, nodeIds, send, fail }, { writeLine, after, describeSilence })
+  const receiver: MessageReceiver = {
+    receive(message, contractViolation) {
+      unansweredReads = isClient(message.src) && message.body.type.endsWith('read') ? 1 : 0
+      node.receive(message, contractViolation)
+    },
+    query(requests, onReply) {
+      unansweredReads = requests.length
+      node.query(requests, (index, reply) => {
+        unansweredReads--
+        onReply(index, reply)
+      })
+    },
+    isReplyOverdue: () => !node.isReady || unansweredReads > 0,
+  }
   const running = program({
     ...globals,
     __exported(value: unknown) {
@@ -72,5 +99,5 @@ export function run(
   if (typeof resolveDefaultExport(exported) === 'function' && !input.hasReader)
     return { kind: 'exports', exported }
   node.start()
-  return { kind: 'stdio', receiver: node }
+  return { kind: 'stdio', receiver }
 }

@@ -7,25 +7,31 @@ import { host, loadPackage } from './host.ts'
 
 const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate }
 
-const sleep = (ms?: number, value?: unknown, options: AbortOptions = {}) =>
+const waitFor = (schedule: (wake: () => void) => unknown, value?: unknown, options: AbortOptions = {}) =>
   new Promise((resolve, reject) => {
-    const timer = timers.setTimeout(() => {
+    const timer = schedule(() => {
       ignoreAbort()
       resolve(value)
-    }, ms)
+    })
     const ignoreAbort = rejectOnAbort(options, (error) => {
-      timers.clearTimeout(timer)
+      timers.clearTimeout(timer as number)
       reject(error)
     })
   })
 
+const sleep = (ms?: number, value?: unknown, options?: AbortOptions) =>
+  waitFor((wake) => timers.setTimeout(wake, ms), value, options)
+
 const timersPromises = {
   setTimeout: sleep,
-  setImmediate: (value?: unknown, options?: AbortOptions) => sleep(0, value, options),
+  setImmediate: (value?: unknown, options?: AbortOptions) => waitFor(timers.setImmediate, value, options),
   async *setInterval(ms?: number, value?: unknown, options?: AbortOptions) {
     for (;;) yield await sleep(ms, value, options)
   },
-  scheduler: { wait: (ms?: number, options?: AbortOptions) => sleep(ms, undefined, options) },
+  scheduler: {
+    wait: (ms?: number, options?: AbortOptions) => sleep(ms, undefined, options),
+    yield: () => waitFor(timers.setImmediate),
+  },
 }
 
 /** The names that Node's own modules export, separated by spaces. The build supplies them. */

@@ -78,6 +78,8 @@ export type ProgramFactory = (globals?: object) => unknown
 
 /** Implemented by the node runtime and by the stdio adapter. */
 export type MessageReceiver = {
+  /** Whether a stdin/stdout program has yet to reply to `init`, or to the read that it just got. */
+  isReplyOverdue?(): boolean
   receive(message: Message, contractViolation: string | undefined): void
   /** `reply` is undefined until the node is initialized. */
   query(requests: readonly Body[], onReply: (index: number, reply: object | undefined) => void): void
@@ -131,6 +133,8 @@ export type RealmInstance = {
   ): string | undefined
   receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
+  /** Fires the next immediate that is part of the current call, if any, and returns its timer for the host to clear. */
+  fireImmediate(): number | undefined
   findDueTimer(): number | undefined
   query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void
   captureStack(): string

@@ -23,6 +23,7 @@ import { resolveDefaultExport } from './default-export.ts'
 import { captureShortStack, describeError, getStack } from './errors.ts'
 import { type IncarnationContext, installGlobals } from './globals.ts'
 import { getHiddenIntrinsics } from './hidden-intrinsics.ts'
+import { ImmediateQueue } from './immediates.ts'
 import { type Inspector, loadInspector } from './inspector.ts'
 import { unloadPolyfills } from './newer-built-ins.ts'
 import { callHost, createPort } from './port.ts'
@@ -56,7 +57,7 @@ installGlobals(() => {
 export function boot(bridge: HostBridge): RealmInstance {
   let isJavaScript = true
   const incarnation = createIncarnation(bridge, () => isJavaScript)
-  const { port, runtime, clock, loadModule } = incarnation
+  const { port, runtime, clock, immediates, loadModule } = incarnation
   let receiver: MessageReceiver = runtime
   const copyReply = createReplyCache((body, previous) =>
     copyBody(body, bridge.maxMessageBytes, bridge.jsonFactory, previous),
@@ -66,6 +67,7 @@ export function boot(bridge: HostBridge): RealmInstance {
   function resume(): void {
     current = incarnation
     clock.catchUp()
+    immediates.beginCall()
     clearRegExpStatics()
   }
 
@@ -115,6 +117,11 @@ export function boot(bridge: HostBridge): RealmInstance {
     fireTimer(timer) {
       resume()
       runtime.fireTimer(timer)
+    },
+    fireImmediate() {
+      const timer = immediates.take(receiver.isReplyOverdue?.() ?? false)
+      if (timer !== undefined) runtime.fireTimer(timer)
+      return timer
     },
     findDueTimer() {
       resume()
@@ -191,6 +198,7 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     clock,
     now,
     uptime,
+    immediates: new ImmediateQueue(),
     timersByNumber: create(null),
     loadLibrary,
     loadModule,

@@ -1,7 +1,12 @@
 import type { NodeRuntime } from '../../simulator/node/runtime.ts'
+import type { ImmediateQueue } from './immediates.ts'
 
 /** `timersByNumber` has the pending timers that the program has converted to numbers, which `clearTimeout` accepts. */
-export type TimerContext = { runtime: NodeRuntime; timersByNumber: { [id: string]: Timeout } }
+export type TimerContext = {
+  runtime: NodeRuntime
+  immediates: ImmediateQueue
+  timersByNumber: { [id: string]: Timeout }
+}
 
 type Callback = (...args: unknown[]) => unknown
 
@@ -21,12 +26,14 @@ export class Timeout {
     const repeats = name === 'setInterval'
     const task = () => {
       if (!repeats) this.#forgetNumber()
+      if (name === 'setImmediate') context.immediates.noteFired()
       return apply(callback, this, args)
     }
     this.#context = context
     this.#start = () =>
       context.runtime.setTimer(ms as number, typeof callback === 'function' ? task : callback, repeats, name)
     this.id = this.#start()
+    if (name === 'setImmediate') context.immediates.add(this.id)
   }
 
   ref(): this {

@@ -195,7 +195,13 @@ export class RealmProgram implements NodeProgram {
       query: instance.query,
       captureStack: instance.captureStack,
       drainMicrotasks: () => {
-        if (this.#usesPromises) emptyScript.runInContext(realm.context)
+        for (;;) {
+          if (this.#usesPromises) emptyScript.runInContext(realm.context)
+          const timer = this.usesStdio ? instance.fireImmediate() : undefined
+          if (timer === undefined) break
+          host.clearTimer(timer)
+          this.#codeRecorder?.recordTimer({ kind: 'fired', id: timer })
+        }
         this.#codeRecorder?.endCall()
       },
     }

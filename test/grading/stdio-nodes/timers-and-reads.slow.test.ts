@@ -75,6 +75,57 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
   })
 })
 
+describe('a JavaScript node that defers its output', () => {
+  function gradeFlood(schedule: string, { setup = '', forwards = 'true' } = {}) {
+    const source = `
+      let id, neighbors = []
+      const seen = new Set(), lines = []
+      const timers = require('timers/promises')
+      const flush = () => lines.splice(0).forEach((line) => console.log(line))
+      function send(dest, body) {
+        if (lines.push(JSON.stringify({ src: id, dest, body })) === 1) ${schedule}
+      }
+      require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+        const { src, body } = JSON.parse(line)
+        id ??= body.node_id
+        if (body.type === 'topology') neighbors = body.topology[id]
+        if (body.type === 'broadcast' && !seen.has(body.message)) {
+          seen.add(body.message)
+          for (const peer of neighbors) if (peer !== src && ${forwards}) send(peer, { type: 'broadcast', message: body.message })
+        }
+        const messages = body.type === 'read' ? [...seen] : undefined
+        if (body.msg_id !== undefined) send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, messages })
+      })
+      ${setup}`
+    return gradeOn('1.1', 'line-of-5', source, 'node.cjs')
+  }
+
+  it.each([
+    'setImmediate(flush)',
+    'setImmediate(() => Promise.resolve().then(() => setImmediate(flush)))',
+    'timers.setImmediate().then(flush)',
+    'timers.scheduler.yield().then(flush)',
+    '{ process.stdout.cork(); setImmediate(() => { flush(); process.stdout.uncork() }) }',
+    "body.type === 'read_ok' ? setImmediate(flush) : flush()",
+  ])('passes with %s', async (schedule) => {
+    expect(await gradeFlood(schedule)).toEqual(passed)
+  })
+
+  it('passes beside an endless loop of immediates', async () => {
+    const setup = 'setImmediate(function spin() { setImmediate(spin) })'
+    expect(await gradeFlood('setImmediate(flush)', { setup })).toEqual(passed)
+  })
+
+  it('fails for its own bug', async () => {
+    const result = await gradeFlood('setImmediate(flush)', { forwards: "src.startsWith('c')" })
+    expect(result).toEqual({ verdict: 'violated', reasons: ['value-missing'] })
+  })
+
+  it('fails if a read waits for a timeout', async () => {
+    expect((await gradeFlood('setTimeout(flush, 1)')).reasons).toContain('unreadable-state')
+  })
+})
+
 describe('a JavaScript node', () => {
   /** `onLine` runs for every message, including our reads. */
   function gradeJs(onLine: string) {
