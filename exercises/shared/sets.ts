@@ -11,10 +11,17 @@ import {
   toShuffled,
   withDuplicates,
 } from '#scenarios'
-import { checkSetModel, judgeElements, type RemovableSetSpec, type SetWorkload } from '#sets'
+import {
+  checkSetModel,
+  getHappensBefore,
+  judgeElements,
+  type RemovableSetSpec,
+  type SetWorkload,
+} from '#sets'
 import type { PlanDraft } from '#trace'
-import { type Body, getMessageBytes, type Value } from '#trace'
+import { type Body, getMessageBytes, type Operation, type Value } from '#trace'
 import { protocolCheck } from './checks.ts'
+import { findDelayedReply } from './delayed-replies.ts'
 
 // Requests, plans and checks that the set CRDTs share.
 
@@ -68,8 +75,39 @@ export function findRemoves(run: Run) {
   })
 }
 
+type Remove = ReturnType<typeof findRemoves>[number]
+
+/**
+ * Whether the element may have come and gone, or gone and come back, while a remove was in progress. No read shows that
+ * if the node applies several updates in one step.
+ */
+function mayHaveFlipped(
+  run: Run,
+  spec: RemovableSetSpec,
+  { operation, value, arrival, wasPresent }: Remove,
+): boolean {
+  const { node, sent } = operation
+  const hasAppeared = (run.replicas.learned(value).get(node)?.id ?? Infinity) < arrival.id
+  // An element of a 2P-Set never comes back.
+  if (spec.removeCancels === 'all' && hasAppeared) return false
+  const replyId = (sent.reply?.event ?? arrival).id
+  const updates = judgeElements(run, spec).find((element) => element.value === value)?.updates ?? []
+  const overlapping = updates.filter((update) => {
+    if (update.operation === operation || update.arrival.id > replyId) return false
+    if (update.node === node) return !hasRepliedBefore(update.operation, arrival)
+    return findDelayedReply(operation) !== undefined && getHappensBefore(run)(update.arrival, node, replyId)
+  })
+  const overlaps = (kind: 'add' | 'remove') => overlapping.some((update) => update.kind === kind)
+  return overlaps('add') && (!wasPresent || overlaps('remove'))
+}
+
+const hasRepliedBefore = ({ sent }: Operation, { id }: { id: number }): boolean =>
+  (sent.reply?.event.id ?? Infinity) < id
+
+/** A remove's reply must match the node's set at some moment between the request's arrival and that reply. */
 function* repliesToRemoves(run: Run, spec: RemovableSetSpec, { checksModel }: RemoveOptions) {
-  for (const { operation, value, arrival, wasPresent } of findRemoves(run)) {
+  for (const remove of findRemoves(run)) {
+    const { operation, value, arrival, wasPresent } = remove
     const { node, reply } = operation
     const changedLater = run.replicas
       .spansOf(node, value)
@@ -78,7 +116,7 @@ function* repliesToRemoves(run: Run, spec: RemovableSetSpec, { checksModel }: Re
     // If the reply was delayed, gossip may have changed the set in the meantime.
     if (!reply || (reply.at > arrival.at && changedLater)) continue
     const isRejected = reply.body.type === 'error' && reply.body.code === 20
-    if (isRejected !== wasPresent) continue
+    if (isRejected !== wasPresent || mayHaveFlipped(run, spec, remove)) continue
     const element = judgeElements(run, spec).find((other) => other.value === value)
     // If the node's reads were already wrong, then its reply may be right.
     if (element?.deviations.some((wrong) => wrong.node === node && wrong.event.id < arrival.id)) {

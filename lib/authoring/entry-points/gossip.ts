@@ -26,6 +26,7 @@ export { describePace, findPace, findRoute } from '../../rules/checks/rounds/pac
 export { checkRandomPeers } from '../../rules/checks/rounds/random-peers.ts'
 export { findGossipRounds, type GossipRound } from '../../rules/checks/rounds/rounds.ts'
 export {
+  type FirstArrival,
   findFirstArrivals,
   getPropagationPath,
   treeMessageType,

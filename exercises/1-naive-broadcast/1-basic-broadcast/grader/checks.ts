@@ -1,5 +1,5 @@
 import { fail, format, groupBy, type Run, step, sum } from '#checks'
-import { countEdges, describeMessageTypes } from '#gossip'
+import { countEdges, describeMessageTypes, type FirstArrival, findFirstArrivals } from '#gossip'
 import { findValuesInBody, findWrites, broadcastWorkload as workload } from '#sets'
 import type { SentMessage, Value } from '#trace'
 import { getContentKey } from '#trace'
@@ -10,14 +10,16 @@ export function limitsForwards(run: Run) {
   return enforceBudget(run, () => 2 * edges, 'two for each link')
 }
 
+/** The values that reached a node from a client first, whenever the node then stored them. */
+export const findOrigins = (run: Run): FirstArrival[] =>
+  [...findFirstArrivals(run).values()].filter(({ from }) => from === undefined)
+
 /** If nodes skip the sender, flooding takes 2E − (n − k) forwards, where k nodes got the value from a client. */
 export function skipsSender(run: Run) {
   const edges = countEdges(run.plan)
   const nodes = run.nodes.length
   const budget = (value: Value) => {
-    const origins = [...run.replicas.learned(value).values()].filter(
-      (event) => run.triggerOf(event).kind === 'client',
-    )
+    const origins = findOrigins(run).filter((origin) => origin.value === value)
     return 2 * edges - (nodes - Math.max(1, origins.length))
   }
   const formula = 'two for each link, minus one for each node that first gets it from a neighbor'

@@ -28,6 +28,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
+import { findOrigins } from './checks.ts'
 
 /** The cap stops message storms. The largest correct flood takes 1,200 messages, echoes included. */
 const plan = definePlans({ ...broadcastDefaults, caps: { messages: 20_000 } })
@@ -72,7 +73,7 @@ export const scenarios: Scenario[] = [
     coverageGoals: [
       {
         name: 'two nodes get the same value from clients before either gets it from the other',
-        isMet: (run) => run.events('learn').filter(({ at }) => at === 100 || at === 300).length >= 4,
+        isMet: (run) => findOrigins(run).length >= 4,
       },
     ],
     plan(rng) {

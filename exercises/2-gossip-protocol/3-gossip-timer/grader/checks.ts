@@ -1,6 +1,7 @@
 import { earliest, fail, format, groupBy, memoizePerRun, pairwise, type Run, step, subjects } from '#checks'
 import { findGossipRounds, findIdleIntervals, type GossipRound, isCatchingUp } from '#gossip'
 import { getTimerStartMs, type SentMessage } from '#trace'
+import { findDelayedReply } from '../../../shared/delayed-replies.ts'
 
 export const defaults = { fanout: 2, intervalMs: 200 }
 
@@ -127,22 +128,23 @@ export const getPeriods = memoizePerRun((run) => {
   return run.nodes.flatMap((node) => {
     const lifecycle = run.events('start', 'crash').filter((event) => event.node === node)
     const changes = [
-      ...lifecycle.map((start) => ({ start, ...defaults })),
-      ...run.requests('configure').flatMap(
-        ({
-          node: target,
-          request,
-          sent: {
-            deliveries: [start],
-          },
-        }) =>
-          target === node && start
-            ? { start, fanout: Number(request.fanout), intervalMs: Number(request.gossip_interval_ms) }
-            : [],
-      ),
-    ].sort((a, b) => a.start.id - b.start.id)
+      ...lifecycle.map((start) => ({ arrival: start, start, ...defaults })),
+      ...run.requests('configure').flatMap((operation) => {
+        const { request, sent } = operation
+        const [arrival] = sent.deliveries
+        if (operation.node !== node || arrival === undefined) return []
+        // Until the node replies, it may follow either settings.
+        const start = findDelayedReply(operation) ?? arrival
+        return {
+          arrival,
+          start,
+          fanout: Number(request.fanout),
+          intervalMs: Number(request.gossip_interval_ms),
+        }
+      }),
+    ].sort((a, b) => a.arrival.id - b.arrival.id)
     return changes.flatMap((change, index) => {
-      const end = changes[index + 1]?.start ?? { at: run.endsAt, id: Number.POSITIVE_INFINITY }
+      const end = changes[index + 1]?.arrival ?? { at: run.endsAt, id: Number.POSITIVE_INFINITY }
       const includes = ({ event }: SentMessage) => event.id > change.start.id && event.id < end.id
       const own = (roundsByNode.get(node) ?? []).filter(({ sends }) => includes(sends[0]))
       const ticks = own.filter((round) => triggerOf(round).kind === 'timer')

@@ -17,11 +17,13 @@ import {
   envelopeBytes,
   getMessageBytes,
   getStartMs,
+  type Operation,
   type SentMessage,
   type TraceEvent,
   type Value,
   valueKey,
 } from '#trace'
+import { findDelayedReply, findEndOfHandler } from '../../../shared/delayed-replies.ts'
 
 /** The maximum time between the exchanges that a node initiates. */
 const intervalMs = 500
@@ -57,11 +59,17 @@ export function* digestsMatchSets(run: Run) {
     })
 }
 
-/** Each reply to a `digest` request, with the node's values at the time, in insertion order. */
+/**
+ * Each reply to a `digest` request, with the node's values at the time, in insertion order. It leaves out a delayed
+ * reply if the set changed in the meantime, because that digest may be of any state in between.
+ */
 export const getDigestSamples = memoizePerRun((run) =>
-  run.exchanges('digest').map((exchange) => {
-    const { node, arrival, reply } = exchange
+  run.exchanges('digest').flatMap((exchange) => {
+    const { operation, node, arrival, reply } = exchange
     const values = run.replicas.valuesAt(node, arrival)
+    const delayed = findDelayedReply(operation)
+    if (delayed && run.replicas.valuesAt(node, findEndOfHandler(run, delayed)).length !== values.length)
+      return []
     const json = JSON.stringify(values)
     const contents = json.length <= 60 ? format.value(values) : format.count(values.length, 'value')
     const quote = abbreviateValue(format.value(reply.digest), maxDigestWidth)
@@ -118,22 +126,25 @@ export const exchangedValues = subjects.define('no exchange transferred a value'
 /** Fails if only initiators, or only responders, ever learned values from exchanges. */
 export function* repairsBothSides(run: Run) {
   const transfers = run.events('learn').flatMap((learn) => {
-    const start = findExchangeStart(run, learn)
-    return start ? { learn, start, learner: learn.node === start.node ? 'initiator' : 'responder' } : []
+    const traced = findExchangeStart(run, learn)
+    const start = traced && traced.id === learn.cause ? findOpeningOfDeferred(run, learn) : traced
+    if (start === undefined) return []
+    const initiator = start.kind === 'send' ? start.src : start.node
+    return { learn, start, initiator, learner: learn.node === initiator ? 'initiator' : 'responder' }
   })
   const exchanges = groupBy(transfers, ({ start }) => start).size
   const [first] = transfers
   if (!first || exchanges < minExchanges || transfers.some(({ learner }) => learner !== first.learner)) return
-  const { learn, start, learner } = first
+  const { learn, start, initiator, learner } = first
   const count = transfers.filter((other) => other.learn.cause === learn.cause).length
-  const other = learner === 'responder' ? start.node : (run.triggerOf(learn).from ?? 'The responder')
+  const other = learner === 'responder' ? initiator : (run.triggerOf(learn).from ?? 'The responder')
   yield fail({
     reason: learner === 'responder' ? 'push-only' : 'pull-only',
     message:
       `In all ${exchanges} exchanges that transferred values, only the ${learner} learned any. ` +
       'Both sides should get the values they lack.',
     steps: [
-      step.event(start, `${start.node} initiated an exchange.`),
+      step.event(start, `${initiator} initiated an exchange.`),
       step.cause(
         step.event(
           learn,
@@ -187,6 +198,44 @@ function findExchangeStart(run: Run, effect: TraceEvent): EventOf<'timer' | 'sta
   }
   return undefined
 }
+
+/**
+ * The message that opened the exchange which brought a value that a node stored from a timer. Such a node may respond
+ * from a timer too, which breaks the chain of causes. So this considers every recent message that could have brought the
+ * value, and every recent opening before those. It's undefined if they leave the node's role in doubt.
+ */
+function findOpeningOfDeferred(run: Run, { node, value, id }: EventOf<'learn'>): EventOf<'send'> | undefined {
+  const isOwnWrite = ({ node: target, request }: Operation) => target === node && request.message === value
+  if (run.requests('broadcast').some(isOwnWrite)) return undefined
+  const openings = getOpenings(run)
+  const received = run
+    .messages({ to: node })
+    .flatMap(({ event, deliveries: [first] }) =>
+      first && first.id < id && !openings.has(event) ? event : [],
+    )
+  const carriers = received.filter(({ body }) => run.replicas.isCarriedBy(body, value))
+  // No message shows a value that is encoded.
+  const candidates = takeRecent(carriers.length > 0 ? carriers : received).flatMap((message) => {
+    const pair = [message.src, message.dest]
+    const earlier = [...openings].filter(
+      ({ id, src, dest }) => id < message.id && pair.includes(src) && pair.includes(dest),
+    )
+    return earlier.length > 0 ? takeRecent(earlier) : message
+  })
+  return new Set(candidates.map(({ src }) => src === node)).size === 1 ? candidates.at(-1) : undefined
+}
+
+/** The messages that were sent within one interval of the last. */
+const takeRecent = (sends: EventOf<'send'>[]): EventOf<'send'>[] =>
+  sends.filter(({ at }) => at >= (sends.at(-1)?.at ?? 0) - intervalMs)
+
+/** The messages without values that have the type of the first one, which can't have been a response. */
+const getOpenings = memoizePerRun((run) => {
+  const sends = run
+    .forwards()
+    .flatMap(({ event }) => (run.replicas.countValuesIn(event.body) === 0 ? event : []))
+  return new Set(sends.filter(({ body }) => body.type === sends[0]?.body.type))
+})
 
 const getIdleIntervals = memoizePerRun((run) =>
   findIdleIntervals(run, idle.afterMs).filter(({ from, to }) => to - from >= idle.forMs),

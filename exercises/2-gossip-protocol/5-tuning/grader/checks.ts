@@ -15,6 +15,7 @@ import {
 import { describePace, findPace, findRoute } from '#gossip'
 import { findWrites, broadcastWorkload as workload } from '#sets'
 import { isToOtherNode, type Value } from '#trace'
+import { findEndOfHandler } from '../../../shared/delayed-replies.ts'
 
 /** `perOp` is messages between nodes, including replies, per client request. */
 export const limits = { perOp: 30, starPerOp: 5, medianMs: 400, maxMs: 600 }
@@ -32,16 +33,27 @@ const statsFields = [
   { field: 'messages_per_op', meaning: 'messages sent per broadcast received' },
 ] as const
 
-/** `gossip_stats` must match the trace, either when the request arrived or when the node replied. */
+/** `gossip_stats` must match the trace, at some moment between the request's arrival and its reply. */
 export function* reportsStats(run: Run) {
   for (const { operation, node, at, reply, arrival, replyEvent } of run.exchanges('gossip_stats')) {
-    const before = countStats(run, node, arrival)
-    const after = countStats(run, node, replyEvent)
+    const first = countEvents(run, node, arrival)
+    const last = {
+      ...countEvents(run, node, replyEvent),
+      stored: run.replicas.valuesAt(node, findEndOfHandler(run, replyEvent)).length,
+    }
+    const before = toStats(first.received, first)
+    // A broadcast that is still in progress doesn't have to count yet.
+    const receivedCounts = [first.replied, Math.max(1, first.replied), last.received].filter(
+      (count) => count <= last.received,
+    )
+    const extremes = receivedCounts.flatMap((count) => [toStats(count, first), toStats(count, last)])
     for (const { field, meaning } of statsFields) {
       const actual = reply[field]
       const roundingError = field === 'messages_per_op' ? 0.01 : 0
-      const errors = [before, after].map((counts) => Math.abs(counts[field] - Number(actual)))
-      if (typeof actual === 'number' && Math.min(...errors) <= roundingError) continue
+      const bounds = extremes.map((stats) => stats[field])
+      const isInRange = (count: number) =>
+        count >= Math.min(...bounds) - roundingError && count <= Math.max(...bounds) + roundingError
+      if (typeof actual === 'number' && isInRange(actual)) continue
       yield failRequest(operation, {
         reason: 'wrong-stats',
         replyField: field,
@@ -58,21 +70,24 @@ const getSendsByNode = memoizePerRun((run) =>
   groupBy(run.forwards().filter(isToOtherNode), ({ event }) => event.src),
 )
 
-function countStats(run: Run, node: string, { id }: { id: number }) {
-  const sent =
-    getSendsByNode(run)
-      .get(node)
-      ?.filter(({ event }) => event.id < id).length ?? 0
-  const received = run
-    .requests('broadcast')
-    .filter((write) => write.node === node && (write.sent.deliveries[0]?.id ?? id) < id).length
+type Counts = { received: number; replied: number; sent: number; stored: number }
+
+function countEvents(run: Run, node: string, { id }: { id: number }): Counts {
+  const writes = run.requests('broadcast').filter((write) => write.node === node)
   return {
-    broadcasts_received: received,
-    gossip_messages_sent: sent,
-    unique_messages: run.replicas.valuesAt(node, { id }).length,
-    messages_per_op: received === 0 ? 0 : sent / received,
+    received: writes.filter(({ sent }) => (sent.deliveries[0]?.id ?? id) < id).length,
+    replied: writes.filter(({ sent }) => (sent.reply?.event.id ?? id) < id).length,
+    sent: (getSendsByNode(run).get(node) ?? []).filter(({ event }) => event.id < id).length,
+    stored: run.replicas.valuesAt(node, { id }).length,
   }
 }
+
+const toStats = (received: number, { sent, stored }: Counts) => ({
+  broadcasts_received: received,
+  gossip_messages_sent: sent,
+  unique_messages: stored,
+  messages_per_op: received === 0 ? 0 : sent / received,
+})
 
 export function* limitsCost(run: Run, limit: number) {
   const { requests, drainMs, counted, messages, perOp } = measureCost(run)

@@ -1,5 +1,6 @@
 import { fail, format, groupBy, pairwise, type Run, skip, step, sum } from '#checks'
 import { getContentKey, type SentMessage } from '#trace'
+import { findDelayedReply } from '../../../shared/delayed-replies.ts'
 
 const sync = 'gossip_sync'
 
@@ -14,7 +15,7 @@ export function* followsConfiguration(run: Run) {
   const periods = listPeriods(run)
   if (periods.length === 0) yield skip('no node replied to "configure"')
   const jitter = measureJitter(periods.map(({ rounds }) => rounds.map(([{ event }]) => event.at)))
-  for (const { operation, node, request, arrival, end, rounds } of periods) {
+  for (const { operation, node, request, start, end, rounds } of periods) {
     const fanout = Number(request.fanout)
     const intervalMs = Number(request.gossip_interval_ms)
     const size = Math.min(fanout, run.nodes.length - 1)
@@ -37,12 +38,12 @@ export function* followsConfiguration(run: Run) {
         ],
       })
     }
-    const expected = (end - arrival.at) / intervalMs
+    const expected = (end - start.at) / intervalMs
     const samplingError = maxDeviations * jitter * Math.sqrt(expected)
     if (Math.abs(rounds.length - expected) <= 1 + tolerance * expected + samplingError) continue
     const count = format.count(rounds.length, 'round')
     const expectedRounds = format.count(Math.round(expected), 'round')
-    const duration = format.duration(end - arrival.at)
+    const duration = format.duration(end - start.at)
     yield fail({
       reason: 'wrong-round-rate',
       message:
@@ -63,11 +64,13 @@ function listPeriods(run: Run) {
   // A node may skip a round when it has nothing new, so the check ends with the writes.
   const lastWriteAt = run.requests('broadcast').at(-1)?.invokedAt ?? 0
   return changes.map((change) => {
-    const { node, arrival } = change
+    const { operation, node, arrival } = change
+    // Until the node replies, it may follow either settings.
+    const start = findDelayedReply(operation) ?? arrival
     const next = changes.find((other) => other.node === node && other.arrival.id > arrival.id)
     const end = next?.arrival.at ?? lastWriteAt
-    const sends = listRoundMessages(run, node).filter(({ event }) => event.id > arrival.id && event.at < end)
-    return { ...change, end, rounds: [...groupBy(sends, ({ event }) => event.cause).values()] }
+    const sends = listRoundMessages(run, node).filter(({ event }) => event.id > start.id && event.at < end)
+    return { ...change, start, end, rounds: [...groupBy(sends, ({ event }) => event.cause).values()] }
   })
 }
 

@@ -1,5 +1,5 @@
 import { fail, format, groupBy, memoizePerRun, type Run, type Step, skip, step, subjects } from '#checks'
-import { describeTreePath, findTreeStop, getReportedNeighbors } from '#gossip'
+import { describeTreePath, findFirstArrivals, findTreeStop, getReportedNeighbors } from '#gossip'
 import {
   describeArrival,
   explainMissingValue,
@@ -16,6 +16,7 @@ import {
   type PlanDraft,
   type SentMessage,
   type Value,
+  valueKey,
 } from '#trace'
 
 /** The time a node has to ack a value when no node fails. */
@@ -380,13 +381,23 @@ export function describeOutages(run: Run, until: number): Step[] {
  */
 const getSendsByValue = memoizePerRun((run) => {
   const written = new Set(findWrites(run, workload).keys())
-  const deliveryTypes = new Set(run.events('learn').map((learn) => run.triggerOf(learn).body?.type))
+  // A node may store a value from a timer, after it has forwarded it, so what counts is when the value arrived.
+  const findArrival = (node: string, value: Value) => findFirstArrivals(run).get(`${node} ${valueKey(value)}`)
+  const findReceiptId = (node: string, value: Value) =>
+    (findArrival(node, value)?.delivery ?? run.replicas.learned(value).get(node))?.id
+  const deliveryTypes = new Set(
+    run.events('learn').map((learn) => {
+      const isFirst = run.replicas.learned(learn.value).get(learn.node) === learn
+      const arrival = isFirst ? findArrival(learn.node, learn.value) : undefined
+      return (arrival ?? run.triggerOf(learn).body)?.type
+    }),
+  )
   const requestsByReply = new Map(run.messages().map(({ reply, event }) => [reply, event.body]))
   const copies = run.messages().flatMap((sent) => {
     const { src, dest, body } = sent.event
     return findPayloadValues(body, written).flatMap((value) => {
-      const learned = run.replicas.learned(value)
-      const receiverHadItFirst = (learned.get(dest)?.id ?? Infinity) < (learned.get(src)?.id ?? -Infinity)
+      const receiverHadItFirst =
+        (findReceiptId(dest, value) ?? Infinity) < (findReceiptId(src, value) ?? -Infinity)
       const request = requestsByReply.get(sent)
       const repeatsRequest = request !== undefined && containsValue(request, value)
       const looksLikeAck = repeatsRequest || body.type.endsWith('_ack') || receiverHadItFirst

@@ -2,7 +2,8 @@
 import { maxBy, memoizePerRun, type Run } from '#checks'
 import { getStoreHistory, hasSeenWrite } from '#stores'
 import { createClockReader, type TracePoint } from '#trace'
-import { findOnlyWrite, getWrites, type Write } from './writes.ts'
+import { findDelayedReply } from '../../../shared/delayed-replies.ts'
+import { findOnlyWrite, getKeyWrites, getWrites, type Write } from './writes.ts'
 
 /** A program may step this far past any timestamp that it has seen. 4.3 has the same tolerance. */
 const maxStepMs = 10
@@ -27,10 +28,15 @@ const getMaxTimestamps = memoizePerRun((run) => {
   const maxTimestamps = new Map<Write, number>()
   const jumps = run.events('clock')
   for (const write of getWrites(run)) {
-    const { node, key, received, clock } = write
+    const { operation, node, key, received, clock } = write
+    // The node may choose the timestamp at any moment until it replies.
+    const latest = findDelayedReply(operation) ?? received
+    const isOvertaken = getKeyWrites(run, key).some(
+      (other) => other.received.id > received.id && other.received.id < latest.id,
+    )
     const delivered = run
       .messages({ to: node })
-      .filter(({ deliveries }) => deliveries.some(({ id }) => id < received.id))
+      .filter(({ deliveries }) => deliveries.some(({ id }) => id < latest.id))
     // The node can't know about anything that happened on a peer after this message was sent.
     const lastSend = maxBy(delivered, ({ event }) => event.id)?.event
     const raised = [...maxTimestamps]
@@ -40,9 +46,13 @@ const getMaxTimestamps = memoizePerRun((run) => {
       )
     const peerClocks = lastSend ? run.nodes.map((peer) => readMaxClock(peer, lastSend)) : []
     const clocksBeforeJumps = jumps
-      .filter(({ id }) => id < received.id)
+      .filter(({ id }) => id < latest.id)
       .map((jump) => readMaxClock(jump.node, { at: jump.at, id: jump.id - 1 }))
-    maxTimestamps.set(write, Math.max(clock, ...raised, ...peerClocks, ...clocksBeforeJumps))
+    const lastClock = Math.floor(readClock(node, latest))
+    maxTimestamps.set(
+      write,
+      isOvertaken ? Infinity : Math.max(clock, lastClock, ...raised, ...peerClocks, ...clocksBeforeJumps),
+    )
   }
   return maxTimestamps
 })

@@ -35,6 +35,7 @@ import {
   type StoreWrite,
   type TracePoint,
 } from '#trace'
+import { findEndOfHandler } from '../../../shared/delayed-replies.ts'
 import { indexWrites } from '../../../shared/stores.ts'
 
 /** Rounding allowances for `msgs_per_write`. The larger one applies. */
@@ -90,7 +91,9 @@ export function* writesAreVisible(run: Run) {
       .spans(node, key)
       .filter(({ startEvent }) => startEvent.id > received.id && startEvent.at <= acknowledged.at)
     // If the reply was delayed, a newer write may have won in the meantime.
-    if (acknowledged.at > received.at && changes.length > 0) continue
+    // That changes nothing visible if it repeats the previous value.
+    const mayBeRepeated = previous !== undefined && listEntryWrites(run, previous, acknowledged.id).length > 1
+    if (acknowledged.at > received.at && (changes.length > 0 || mayBeRepeated)) continue
     if ([previous, ...changes].some((entry) => entry?.entryId === entryId)) continue
     yield fail({
       reason: 'write-not-visible',
@@ -328,7 +331,8 @@ export function* reportsExactCounts(run: Run) {
 function* checkCounters(run: Run, report: Exchange) {
   const { node, reply, arrival, replyEvent } = report
   const before = listCounted(run, node, arrival)
-  const after = listCounted(run, node, replyEvent)
+  const { keys_stored } = listCounted(run, node, findEndOfHandler(run, replyEvent))
+  const after = { ...listCounted(run, node, replyEvent), keys_stored }
   // A write that is still in progress doesn't have to count yet.
   const acked = before.total_writes.filter(({ acknowledged }) => acknowledged && acknowledged.id < arrival.id)
   for (const field of Object.keys(counters) as Counter[]) {
@@ -421,7 +425,7 @@ export function* reportsDelaySummary(run: Run) {
   }
 }
 
-/** `convergence_ms` must summarize how long writes took to arrive at the node, as of either the request or the reply. */
+/** `convergence_ms` must summarize how long writes took to arrive at the node, as of some moment between the request and the reply. */
 export function* reportsDelays(run: Run) {
   if (getWrites(run).some(({ entryId }) => getEntryWrites(run, entryId).length > 1)) {
     yield skip("a key got the same value twice, so reads don't show when a node stored each write")
@@ -430,17 +434,18 @@ export function* reportsDelays(run: Run) {
   if (getUnobservedKeys(run).size > 0) return yield* coversObservedDelays(run)
   for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
     const summary = reply.convergence_ms
+    const end = findEndOfHandler(run, replyEvent)
+    const sampleSets = [getEarliestStart, getLatestStart].map((getStartTime) => ({
+      required: measureDelays(run, node, arrival, getStartTime),
+      optional: [
+        ...measureDelays(run, node, end, getStartTime, arrival),
+        ...measureHiddenDelays(run, node, end, getStartTime),
+      ],
+    }))
     for (const [field, percent] of Object.entries(percentiles)) {
       const actual = readNumber(summary, field)
       if (actual === undefined) continue
-      const isAccurateAt = (point: TracePoint) => {
-        const delays = measureDelays(run, node, point)
-        return (
-          isAccurate(actual, percent, delays, []) ||
-          isAccurate(actual, percent, delays, measureHiddenDelays(run, node, point))
-        )
-      }
-      if (isAccurateAt(arrival) || isAccurateAt(replyEvent)) continue
+      if (isAccurate(actual, percent, sampleSets)) continue
       const delays = measureDelays(run, node, arrival)
       const expected = findPercentile(delays, percent)
       const stored = `It had stored ${format.count(delays.length, 'write')} from other nodes`
@@ -461,11 +466,15 @@ export function* reportsDelays(run: Run) {
   }
 }
 
+/** A writer may read its clock at any moment between a write's arrival and its reply. */
+const getEarliestStart = (write: StoreWrite): number => write.received.at
+const getLatestStart = (write: StoreWrite): number => (write.operation.sent.reply?.event ?? write.received).at
+
 /** The reported maximum must cover every observed delay. A sample of the keys says nothing certain about a percentile. */
 function* coversObservedDelays(run: Run) {
   for (const { operation, node, reply, arrival } of run.exchanges('bench_report')) {
     const actual = readNumber(reply.convergence_ms, 'max')
-    const expected = findPercentile(measureDelays(run, node, arrival), 100)
+    const expected = findPercentile(measureDelays(run, node, arrival, getLatestStart), 100)
     if (actual === undefined || actual >= expected - clockToleranceMs) continue
     yield failRequest(operation, {
       reason: 'wrong-delay-max',
@@ -485,18 +494,18 @@ function formatDelays(delays: number[]): string {
   return sorted.length <= maxEventsShown ? format.list(sorted) : `${sorted[0]} to ${sorted.at(-1)}`
 }
 
+type SampleSet = { required: number[]; optional: number[] }
+
 /**
  * Definitions of percentiles vary, so all but the maximum may be off by one rank. The samples may include any of the
  * `optional` ones. A percentile is lowest with only the shortest of those, and highest with only the longest.
  */
-function isAccurate(actual: number, percent: number, delays: number[], optional: number[]): boolean {
-  const sorted = optional.toSorted((a, b) => a - b)
-  const samples = [
-    delays,
-    ...sorted.flatMap((_, i) =>
-      [sorted.slice(0, i + 1), sorted.slice(i)].map((extra) => [...delays, ...extra]),
-    ),
-  ]
+function isAccurate(actual: number, percent: number, sampleSets: SampleSet[]): boolean {
+  const samples = sampleSets.flatMap(({ required, optional }) => {
+    const sorted = optional.toSorted((a, b) => a - b)
+    const extras = sorted.flatMap((_, i) => [sorted.slice(0, i + 1), sorted.slice(i)])
+    return [required, ...extras.map((extra) => [...required, ...extra])]
+  })
   const min = Math.min(...samples.map((times) => findPercentile(times, percent, percent < 100 ? -1 : 0)))
   const max = Math.max(...samples.map((times) => findPercentile(times, percent, 1)))
   return actual >= min - clockToleranceMs && actual <= max + clockToleranceMs
@@ -506,12 +515,17 @@ function isAccurate(actual: number, percent: number, delays: number[], optional:
  * A node that applies a batch may store a write and replace it in the same handler, which the observer can't see. These
  * are the delays of the writes that the node could have stored in that way before `until`.
  */
-function measureHiddenDelays(run: Run, node: string, until: TracePoint): number[] {
+function measureHiddenDelays(
+  run: Run,
+  node: string,
+  until: TracePoint,
+  getStartTime: typeof getEarliestStart,
+): number[] {
   return getHiddenStores(run).flatMap(({ write, changes }) => {
     const earlier = changes.filter((event) => event.node === node && event.id < until.id)
     // The first and the last change bound the delay.
     const bounds = earlier.filter((_, index) => index === 0 || index === earlier.length - 1)
-    return bounds.map(({ at }) => at - write.received.at)
+    return bounds.map(({ at }) => at - getStartTime(write))
   })
 }
 
@@ -540,20 +554,23 @@ const getHiddenStores = memoizePerRun((run) => {
 /** Whether every number in a report's `convergence_ms` fits these delays. */
 export function summarizesDelays(summary: Json | undefined, delays: number[]): boolean {
   return Object.entries(percentiles).every(([field, percent]) =>
-    isAccurate(readNumber(summary, field) ?? Number.NaN, percent, delays, []),
+    isAccurate(readNumber(summary, field) ?? Number.NaN, percent, [{ required: delays, optional: [] }]),
   )
 }
 
-/** How long each write to another node took to be stored on this one, for those stored before `until`. */
+/** How long each write to another node took to be stored on this one, for those stored between `since` and `until`. */
 export function measureDelays(
   run: Run,
   node: string,
   until: TracePoint,
-  getStartTime = (write: StoreWrite) => write.received.at,
+  getStartTime = getEarliestStart,
+  since = { id: -1 },
 ): number[] {
   const firstWrites = getWrites(run).filter((write) => getEntryWrites(run, write.entryId)[0] === write)
   return firstWrites.flatMap((write) => {
     const stored = run.replicas.learned(write.entryId).get(node)
-    return write.node !== node && stored && stored.id < until.id ? stored.at - getStartTime(write) : []
+    return write.node !== node && stored && since.id < stored.id && stored.id < until.id
+      ? stored.at - getStartTime(write)
+      : []
   })
 }
