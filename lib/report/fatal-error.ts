@@ -35,10 +35,19 @@ export const disturbedByReads: FatalError = {
   verdict: 'inconclusive',
   isDisturbed: true,
   fatalError:
-    'The workbench reads each node after every event, and a read restarts one of your timers, ' +
-    'as it would with `time.After` in a `select` that also serves reads. ' +
+    'The workbench reads each node after every event, and your program failed only with those reads. ' +
+    'A read may restart one of your timers, as it would with `time.After` in a `select` that also serves reads. ' +
     "So we couldn't tell whether the program is correct. " +
     'Use a timer that requests never restart, such as a ticker, or grade the program as real processes, with `--bin`.',
+}
+
+export const disturbedByClock: FatalError = {
+  verdict: 'inconclusive',
+  isDisturbed: true,
+  fatalError:
+    "The workbench reads each node after every event, and those reads see a wall clock that is up to 1 ms from the node's own. " +
+    "That difference made a check fail, so we couldn't tell whether the program is correct. " +
+    'Order reads and writes with a counter instead of `time.Now`, or grade the program as real processes, with `--bin`.',
 }
 
 export const floodedByReads: FatalError = {

@@ -44,6 +44,14 @@ it.each([
   expect(await readPlanFile(stored(name))).toStrictEqual({ task, plan: { ...plan, ...added } })
 })
 
+it('loads a plan that 3.2.3 repeated with more reads', async () => {
+  const { plan, ...file } = readJson(planFrom323)
+  const cwd = createTempDir({
+    'a.plan.json': JSON.stringify({ ...file, plan: { ...plan, readsMore: true } }),
+  })
+  expect((await readPlanFile(join(cwd, 'a.plan.json'))).plan).toStrictEqual({ ...plan, isolatesReads: true })
+})
+
 /** Replays a copy of a stored file in which `edit` replaces fields of the plan. */
 async function replay(name: string, program: string, edit: object = {}) {
   const file = readJson(name)

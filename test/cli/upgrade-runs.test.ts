@@ -6,6 +6,7 @@ import { createServices } from '../../lib/cli/tui-services/services.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { readRun, saveRun } from '../../lib/course/workspace/runs.ts'
 import { statePath } from '../../lib/course/workspace/workspace.ts'
+import { savedRunSchema } from '../../lib/submission/saved-run-schemas.ts'
 import { createCapturingContext } from './harness/context.ts'
 import { expectSuccess, expectUsageError, gradeAsJson, runJson, runWorkbench } from './in-process.ts'
 import { readStored, releases, restoreWorkspace, storedPath } from './stored-runs.ts'
@@ -131,5 +132,17 @@ describe.skipIf(process.platform === 'win32')('after the workspace moves out of 
     mkdirSync(join(real, 'copy'))
     renameSync(join(real, 'other.ts'), join(real, 'copy/other.ts'))
     await expectUsageError('replay 1.1 --file copy/other.ts', 'no-failure', real)
+  })
+})
+
+it('opens a run that 3.2.3 repeated with more reads', async () => {
+  const { workspace } = await restoreWorkspace('3.2.3')
+  const id = '1.5-one-way-s1001.61305041'
+  const text = readStored('3.2.3', 'reads-more', `${id}.json`)
+  writeFileSync(statePath(workspace, 'runs', `${id}.json`), text)
+  const { readsMore, ...plan } = JSON.parse(text).plan
+  expect(savedRunSchema.parse(readRun(workspace, id)).plan).toStrictEqual({
+    ...plan,
+    isolatesReads: readsMore,
   })
 })

@@ -10,5 +10,7 @@ const releasesWithoutFormat = ['3.2.2', '3.2.3']
 export function upgradeRun({ checksum, ...fields }: Record<string, unknown>): object | undefined {
   const json = JSON.stringify(fields).slice(1)
   const hash = (release: string) => createHash('sha256').update(release).update(json).digest('hex')
-  return releasesWithoutFormat.some((release) => hash(release) === checksum) ? fields : undefined
+  if (!releasesWithoutFormat.some((release) => hash(release) === checksum)) return undefined
+  // 3.2.3 confirmed a failure with more reads. In a string, such as a program's code, these quotes would be escaped.
+  return JSON.parse(`{${json.replaceAll('"readsMore":true', '"isolatesReads":true')}`)
 }

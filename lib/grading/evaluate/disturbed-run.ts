@@ -1,11 +1,13 @@
-// A stdin/stdout node gets the observer's reads as ordinary input. If any input restarts one of its timers, as with
-// `time.After` in a `select`, our reads can postpone its gossip forever. Go doesn't show its timers, so this takes an experiment.
+// Experiments for the failures that isolated reads can't undo. Go doesn't show its timers, so our reads can still postpone its
+// gossip forever, as with `time.After` in a `select`. So they can in a node that notes the time of its last input.
 
 import type { Run } from '../../rules/checks/run.ts'
+import { isGoProgram } from '../../runtime/program/go-code.ts'
 import { listReadRequests, type Plan, type PlannedOperation } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, type FailedCheck, type FailingRun, isConvergenceRule } from './evaluate.ts'
 import { checkFinalReads } from './final-reads.ts'
+import { isBeyondLuck } from './isolated-reads.ts'
 import { type ProgramUnderTest, runAndCheck } from './run-and-check.ts'
 import { removeObserver } from './unobserved-runs.ts'
 
@@ -21,23 +23,46 @@ const firstExtraClient = 1_000_000
 
 type Rerun = (plan: Plan) => Promise<Run>
 
-/** Whether a read restarts one of the program's timers, and the failure goes away without the observer's reads. */
+function createRerun(subject: ProgramUnderTest): Rerun {
+  return async (plan) =>
+    (await runAndCheck({ ...subject, grader: { ...subject.grader, checks: [] } }, plan)).run
+}
+
+/** Whether the failure goes away without the observer's reads, and not only because they draw from the nodes' RNGs. */
 export async function isDisturbedByReads(subject: ProgramUnderTest, failure: FailedCheck): Promise<boolean> {
-  const { plan } = failure.failingRun.run
-  const lateReads = planLateReads(failure.failingRun)
-  if (plan.observe === undefined || (lateReads.length === 0 && needsObserver(failure))) return false
-  const rerun: Rerun = async (other) =>
-    (await runAndCheck({ ...subject, grader: { ...subject.grader, checks: [] } }, other)).run
-  // This comes first, because reads also draw from Go's RNG, so any failure may go away by luck.
-  if (!(await readsRestartTimer(plan, subject.grader.writeType, rerun))) return false
-  const unobserved = await rerun(removeObserver({ ...plan, operations: [...plan.operations, ...lateReads] }))
-  if (unobserved.trace.end.kind !== 'finished') return false
-  if (lateReads.length === 0) return evaluateCheck(failure.check, unobserved).kind === 'holds'
-  const { value = '' } = failure.failingRun.finding
-  return unobserved
-    .requests()
-    .filter(({ client }) => lateReads.some((read) => read.client === client))
-    .every(({ reply }) => containsValue(reply?.body[plan.observe?.field ?? ''], value))
+  const { check, failingRun } = failure
+  const { observe, operations } = failingRun.run.plan
+  const lateReads = planLateReads(failingRun)
+  if (observe === undefined || (lateReads.length === 0 && needsObserver(failure))) return false
+  const rerun = createRerun(subject)
+  async function fails(plan: Plan): Promise<boolean> {
+    const run = await rerun(plan)
+    if (run.trace.end.kind !== 'finished') return true
+    if (lateReads.length === 0) return evaluateCheck(check, run).kind !== 'holds'
+    return run
+      .requests()
+      .filter(({ client }) => lateReads.some((read) => read.client === client))
+      .some(({ reply }) => !containsValue(reply?.body[observe?.field ?? ''], failingRun.finding.value ?? ''))
+  }
+  const observed = { ...failingRun.run.plan, operations: [...operations, ...lateReads] }
+  const unobserved = removeObserver(observed)
+  if (await fails(unobserved)) return false
+  if (await readsRestartTimer(failingRun.run.plan, subject.grader.writeType, rerun)) return true
+  // Another check may hold only because an unobserved run has no replica state.
+  return isConvergenceRule(check) && isBeyondLuck(observed, unobserved, fails)
+}
+
+/** Go's reads have a wall clock of their own, which is within 1 ms of the node's. Whether that difference decides the failure. */
+export async function dependsOnClockOfReads(
+  subject: ProgramUnderTest,
+  { check, failingRun: { run } }: FailedCheck,
+): Promise<boolean> {
+  if (!isGoProgram(subject.program.code) || run.plan.observe === undefined) return false
+  for (const readSkewMs of [-1, 1]) {
+    const skewed = await createRerun(subject)({ ...run.plan, readSkewMs })
+    if (skewed.trace.end.kind === 'finished' && evaluateCheck(check, skewed).kind === 'holds') return true
+  }
+  return false
 }
 
 /** If a set's value was only late, the last reads would have it. So clients read the nodes that lacked it, when it was due. */
@@ -111,10 +136,7 @@ export async function isFloodedByReads(
   { plan, index, trace }: Run,
 ): Promise<boolean> {
   if (plan.observe === undefined || trace.end.kind !== 'capped') return false
-  const { run } = await runAndCheck(
-    { ...subject, grader: { ...subject.grader, checks: [] } },
-    removeObserver(plan),
-  )
+  const run = await createRerun(subject)(removeObserver(plan))
   return (
     run.trace.end.kind === 'finished' && run.index.serverMessages.length < index.serverMessages.length / 2
   )

@@ -48,8 +48,8 @@ export async function addDebrief(
   if (passed === undefined || result.report.verdict !== 'passed') return result
   onEvent({ kind: 'stage', stage: 'debriefing' })
   const gradedRuns = execution.isRepeatable ? tally.debriefRuns : undefined
-  const readsMore = tally.witnesses.passed.some(({ plan }) => plan.readsMore)
-  const debrief = await buildDebrief({ ...job, passed, gradedRuns, readsMore })
+  const isolatesReads = tally.witnesses.passed.some(({ plan }) => plan.isolatesReads)
+  const debrief = await buildDebrief({ ...job, passed, gradedRuns, isolatesReads })
   const rematch = job.bundled.kind === 'built' && (await job.playRematch?.(job.bundled.bundle))
   return amendReport(result, { debrief: { ...debrief, ...(rematch && { rematch }) } })
 }

@@ -1,6 +1,6 @@
 import { evaluateRun, hasFailed } from '../evaluate/evaluate.ts'
 import { restrictGraderToPlan } from '../evaluate/fairness.ts'
-import { canReadMore, confirmWithMoreReads } from '../evaluate/skipped-reads.ts'
+import { canIsolateReads, confirmWithIsolatedReads } from '../evaluate/isolated-reads.ts'
 import { addExplanation } from './add-explanation.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import { findEarlierFailure } from './earliest-violation.ts'
@@ -39,7 +39,7 @@ export async function reportJudgment(
   return addExplanation(job, buildGradeResult(job, judgment))
 }
 
-/** Keeps the original run if the shrunk one fails only because a read was skipped, as `replay` would pass that one. */
+/** Keeps the original run if the shrunk one fails only because of our reads, as `replay` would pass that one. */
 export async function shrinkJudgment(
   job: GradingJob,
   judged: Judgment,
@@ -47,13 +47,13 @@ export async function shrinkJudgment(
 ): Promise<Judgment> {
   const shrunk = await shrinkToEarliestFailure(job, judged, singleRun)
   const run = shrunk.failure?.failingRun.run
-  if (job.bundled.kind !== 'built' || !run?.plan.shrunkFrom || !canReadMore(run)) return shrunk
+  if (job.bundled.kind !== 'built' || !run?.plan.shrunkFrom || !canIsolateReads(run)) return shrunk
   const grader = await restrictGraderToPlan(job, run.plan)
   const subject = { ...job, grader, program: job.bundled.bundle }
   const evaluation = evaluateRun(grader, run)
   // A run that was shrunk for a star has no failure to confirm.
   if (!hasFailed(evaluation)) return shrunk
-  return hasFailed(await confirmWithMoreReads(subject, evaluation)) ? shrunk : judged
+  return hasFailed(await confirmWithIsolatedReads(subject, evaluation)) ? shrunk : judged
 }
 
 /** Shrinking can uncover an earlier violation, which then leads the report, and is shrunk in turn. */

@@ -1,4 +1,5 @@
 import {
+  disturbedByClock,
   disturbedByReads,
   explainBuildError,
   explainExit,
@@ -8,7 +9,7 @@ import {
 import type { EarlyVerdict } from '../../report/grade-event.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
-import { isDisturbedByReads, isFloodedByReads } from '../evaluate/disturbed-run.ts'
+import { dependsOnClockOfReads, isDisturbedByReads, isFloodedByReads } from '../evaluate/disturbed-run.ts'
 import { type Selection, selectFailure } from '../evaluate/select-failure.ts'
 import { createTally, type Tally } from '../evaluate/tally.ts'
 import type { GradingJob } from './job.ts'
@@ -60,6 +61,8 @@ async function findDisturbance(
   if (bundled.kind !== 'built' || !execution.usesStdio || !execution.isRepeatable || tally.fatalRun)
     return undefined
   const subject = { ...job, program: bundled.bundle }
+  if (failure?.kind === 'violation' && (await dependsOnClockOfReads(subject, failure)))
+    return disturbedByClock
   if (failure) return (await isDisturbedByReads(subject, failure)) ? disturbedByReads : undefined
   return tally.stoppedRun && (await isFloodedByReads(subject, tally.stoppedRun)) ? floodedByReads : undefined
 }

@@ -24,8 +24,8 @@ type DebriefInput = {
   passed: PassedPrograms
   /** The runs of the scenarios that the task's debrief lists. Undefined after grading in real time. */
   gradedRuns: Run[] | undefined
-  /** Set if the program needed more reads to pass. Without them, an extra run would show its values arriving late. */
-  readsMore?: boolean
+  /** Set if the program passed only with isolated reads. Without those, an extra run would show its values arriving late. */
+  isolatesReads?: boolean
 }
 
 /** Builds the debrief of a program that has passed. */
@@ -68,7 +68,7 @@ async function measureFindings(input: DebriefInput): Promise<Debrief['findings']
 }
 
 function createContext(input: DebriefInput, gradedRuns: Run[]): DebriefContext {
-  const { task, file, bundled, seed, sandbox, readsMore } = input
+  const { task, file, bundled, seed, sandbox, isolatesReads } = input
   const buildPlan = (plan: PlanBuilder) => buildSeededPlan({ name: 'debrief', plan }, seed)
   return {
     getGradedRuns(scenario) {
@@ -78,7 +78,11 @@ function createContext(input: DebriefInput, gradedRuns: Run[]): DebriefContext {
       return [first, ...others]
     },
     async run(plan) {
-      const run = await runProgram(bundled, { ...buildPlan(plan), ...(readsMore && { readsMore }) }, sandbox)
+      const run = await runProgram(
+        bundled,
+        { ...buildPlan(plan), ...(isolatesReads && { isolatesReads }) },
+        sandbox,
+      )
       if (run?.trace.end.kind === 'finished') return run
       throw new Error(
         `An extra, ungraded run didn't finish: ${run && getExitReason(run.trace.end, file)?.fatalError}`,

@@ -8,7 +8,7 @@ import { getErrorCode, toDiskError } from '../../course/workspace/disk-error.ts'
 import { isRecord } from '../../simulator/protocol/message.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { upgradeAttack } from './upgrade-attack.ts'
-import { upgradePlan } from './upgrade-plan.ts'
+import { upgradePlan, upgradePlanFields } from './upgrade-plan.ts'
 
 /** `task` is the task's number. */
 export type PlanFile = { task: string; plan: Plan }
@@ -51,7 +51,7 @@ export async function readPlanFile(path: string): Promise<PlanFile> {
       `Can't load ${basename(path)}: a newer release of the workbench saved it, in format version ${data.version}. ` +
         `This release reads version ${version}. Update the workbench, then try again.`,
     )
-  const { task: name, plan: saved } = await validate(path, data)
+  const { task: name, plan: saved } = await validate(path, upgradePlanFields(data))
   const task = findTaskByName(loadTrack(), name)
   if (task === undefined)
     throw createInvalidPlanError(path, `task: expected a task such as "1.1", but got "${name}"`)

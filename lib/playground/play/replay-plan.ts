@@ -3,7 +3,7 @@ import { type Agreement, getAgreement } from '../../analysis/replicas/agreement.
 import { compareReplicas } from '../../analysis/replicas/compare.ts'
 import { areEqual } from '../../analysis/replicas/model.ts'
 import type { Task } from '../../course/track/task.ts'
-import { canReadMore, endWithRead } from '../../grading/evaluate/skipped-reads.ts'
+import { type Attempt, confirmAttempt } from '../../grading/evaluate/isolated-reads.ts'
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { selectExecution } from '../../rules/grader/execution.ts'
@@ -44,19 +44,24 @@ export async function replayPlan(
   return { outcome: error ? { kind: 'error', error } : getOutcome(trace, grader), featuredRun: trace, bundle }
 }
 
-/** Like `replayPlan`, but repeats a failure with more reads if only a skipped read explains it. */
+/** Like `replayPlan`, but confirms a failure that the observer's reads could explain, as a grading does. */
 export async function replayAndConfirm(
   sandbox: ProgramRunner,
   program: { task: Task; grader: Grader; file: string },
   plan: Plan,
 ): Promise<PlanReplay> {
   const first = await replayPlan(sandbox, program, plan)
-  if (!isFailedOutcome(first.outcome) || !first.featuredRun || !canReadMore(new Run(first.featuredRun)))
-    return first
-  const probe = await replayPlan(sandbox, program, endWithRead(plan, plan.until))
-  if (isFailedOutcome(probe.outcome)) return first
-  const repeated = await replayPlan(sandbox, program, { ...plan, readsMore: true })
-  return isFailedOutcome(repeated.outcome) ? first : repeated
+  if (first.featuredRun === undefined) return first
+  const toAttempt = (replay: PlanReplay): Attempt & { replay: PlanReplay } => ({
+    replay,
+    run: new Run(replay.featuredRun as Trace),
+    hasFailed: isFailedOutcome(replay.outcome),
+    lateAt: replay.outcome.kind === 'diverged' ? plan.until : undefined,
+  })
+  const confirmed = await confirmAttempt(toAttempt(first), async (other) =>
+    toAttempt(await replayPlan(sandbox, program, other)),
+  )
+  return confirmed.replay
 }
 
 export function isFailedOutcome({ kind }: PlanOutcome): boolean {

@@ -1,7 +1,16 @@
+import { isRecord } from '../../simulator/protocol/message.ts'
 import type { Plan, PollSchedule } from '../../simulator/trace/plan.ts'
 import { observeWrittenKeys } from './setup.ts'
 
 const checkAcks: PollSchedule = { from: 1103, everyMs: 500, rounds: [[{ type: 'check_acks' }]] }
+
+/** Renames the fields of a plan file that an earlier release saved, before it's validated. */
+export function upgradePlanFields(file: unknown): unknown {
+  if (!isRecord(file) || !isRecord(file.plan) || typeof file.plan.readsMore !== 'boolean') return file
+  // 3.2.3 confirmed a failure with more reads.
+  const { readsMore, ...plan } = file.plan
+  return { ...file, plan: { ...plan, isolatesReads: readsMore } }
+}
 
 /**
  * Adds what a valid plan for `task` lacks if an earlier release saved it. Every release so far wrote version 1, so the

@@ -5,6 +5,7 @@ import {
   type DropReason,
   getHandlerLabel,
   getObserverReadLabel,
+  type ReadEffects,
   type RunEnd,
   startupLabel,
   timerLabel,
@@ -182,8 +183,8 @@ export class Simulation implements SimContext {
   }
 
   #fireTimer(node: SimNode, incarnation: number, timer: number): void {
-    // A timer stays in the queue after it is cleared or its node crashes.
-    if (node.incarnation !== incarnation || !node.isTimerPending(timer)) return
+    // A timer stays in the queue after it is cleared or postponed, or its node crashes.
+    if (node.incarnation !== incarnation || !node.canFire(timer)) return
     if (node.isPaused) {
       node.deferUntilResume(() => this.#fireTimer(node, incarnation, timer))
       return
@@ -279,18 +280,20 @@ export class Simulation implements SimContext {
     const canRaise = this.#end === undefined && exceeded.cap in raisableCaps
     const caps = canRaise ? this.#recorder.raiseCaps?.(end) : undefined
     if (caps !== undefined && this.#budget.raise(caps, exceeded)) return
-    this.#finish({ ...end, stack: node?.captureStack() ?? '' })
+    this.#finish({ ...end, ...this.#describeReads(), stack: node?.captureStack() ?? '' })
     if (node !== undefined) throw new RunAborted()
   }
 
   #finishNormally(at: number): RunEnd {
+    return this.#finish({ kind: 'finished', at, ...this.#describeReads() })
+  }
+
+  #describeReads(): ReadEffects {
     const nodes = [...this.#nodes.values()]
-    return this.#finish({
-      kind: 'finished',
-      at,
-      ...(nodes.some((node) => node.hasSkippedRead) && { hasSkippedRead: true }),
+    return {
+      ...(nodes.some((node) => node.hasReadSetTimer) && { hasReadSetTimer: true }),
       ...(nodes.some((node) => node.hasChangeInTimerOfRead) && { hasChangeInTimerOfRead: true }),
-    })
+    }
   }
 
   #finish(end: RunEnd): RunEnd {

@@ -90,14 +90,14 @@ export function isDiscard({ reason }: EventOf<'drop'>): boolean {
 /** The directed links that a partition blocks: from every node in `from` to every node in `to`. */
 export type PartitionLinks = { from: string[]; to: string[] }[]
 
+/** Whether the observer's reads set any of a stdin/stdout node's timers, and whether one of those changed its state. */
+export type ReadEffects = { hasReadSetTimer?: true; hasChangeInTimerOfRead?: true }
+
 export type RunEnd =
-  /**
-   * The run reached its time limit or ran out of events. With `hasSkippedRead`, the trace may lack a change of state,
-   * or have it late. `hasChangeInTimerOfRead` says that a timer which the observer's read had set changed a node's state.
-   */
-  | { kind: 'finished'; at: number; hasSkippedRead?: true; hasChangeInTimerOfRead?: true }
+  /** The run reached its time limit or ran out of events. */
+  | ({ kind: 'finished'; at: number } & ReadEffects)
   /** The program exceeded a resource cap. */
-  | ({ kind: 'capped'; cap: CapName; limit: number } & AbnormalExit)
+  | ({ kind: 'capped'; cap: CapName; limit: number } & AbnormalExit & ReadEffects)
   /** The file exports no function to run. */
   | { kind: 'no-program'; at: number; detail: string }
   | ({ kind: 'threw'; error: string } & AbnormalExit)

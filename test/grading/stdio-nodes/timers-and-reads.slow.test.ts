@@ -69,6 +69,10 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     expect(await gradeSet({ timer: '"After"', interval: '300 * time.Millisecond' })).toEqual(disturbed)
   })
 
+  it("has no verdict if it compares our read's wall clock with its own", async () => {
+    expect(await gradeFlood({ timer: '"none"', onRead: '"check clock"' })).toEqual(disturbed)
+  })
+
   it("fails for a bug that our reads don't affect", async () => {
     const { verdict } = await gradeFlood({ timer: '"After"', interval: 'time.Second', gossips: 'true' })
     expect(verdict).toBe('violated')
@@ -171,7 +175,7 @@ describe('a JavaScript node', () => {
        const stopsAt = Date.now() + 5600
        idle ??= setInterval(() => Date.now() > stopsAt && clearInterval(idle), 50)
        if (body.type === 'read') timer.refresh()`,
-      disturbed,
+      passed,
     ],
     ['sends a message', `${ticks}; if (body.type === 'read') gossip()`, unreadable],
     ['starts its timer', `if (body.type === 'read') ${ticks}`, dependsOnReads],
@@ -191,7 +195,13 @@ describe('a JavaScript node', () => {
       `peers = peers.filter((peer) => peer !== 'n3'); ${restarts}`,
       { verdict: 'violated', reasons: ['value-missing'] },
     ],
-    ['restarts a timer that other events precede', restarts, disturbed],
+    ['restarts a timer that other events precede', restarts, passed],
+    [
+      'notes its time, which postpones its gossip',
+      `if (body.type === 'read') idle = Date.now()
+       timer ??= setInterval(() => Date.now() - idle < 300 || gossip(), 200)`,
+      disturbed,
+    ],
   ])('whose read %s', async (_, onLine, expected) => {
     expect(await gradeJs(onLine)).toEqual(expected)
   })

@@ -36,6 +36,8 @@ var (
 	lastRound time.Time
 	rounds    <-chan time.Time
 	wasRead   bool
+	visible   = []any{}
+	changedAt int64
 )
 
 func send(dest any, payload body) {
@@ -47,6 +49,10 @@ func learn(src string, candidates ...any) {
 	for _, value := range candidates {
 		if !seen[value] {
 			seen[value] = true
+			// Each reading advances the node's clock, but not that of the workbench's reads.
+			for i := 0; i < 100; i++ {
+				changedAt = time.Now().UnixNano()
+			}
 			values, fresh = append(values, value), append(fresh, value)
 		}
 	}
@@ -87,7 +93,10 @@ func handle(m message) {
 	case "merge":
 		learn(m.Src, m.Body["elements"].([]any)...)
 	case "read":
-		reply[field] = values
+		if onRead != "check clock" || changedAt <= time.Now().UnixNano() {
+			visible = values
+		}
+		reply[field] = visible
 		afterRead()
 	}
 	send(m.Src, reply)

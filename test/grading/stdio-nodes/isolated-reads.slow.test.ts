@@ -1,5 +1,5 @@
 import { assert, describe, expect, it } from 'vitest'
-import { evaluateRun, hasFailed } from '../../../lib/grading/evaluate/evaluate.ts'
+import { evaluateRun } from '../../../lib/grading/evaluate/evaluate.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
@@ -23,6 +23,7 @@ async function createNode(onLine: string, retry = 'setTimeout(() => push(peer, m
     const values = new Set(), seen = new Set(), inbox = [], armed = new Set(), retries = new Map()
     const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
     const arm = (task, ms) => armed.has(task) || (armed.add(task), setTimeout(() => armed.delete(task) && task(), ms))
+    const debounce = (task, ms) => (clearTimeout(task.timer), (task.timer = setTimeout(task, ms)))
     const log = () => console.error('busy')
     const apply = () => inbox.splice(0).forEach((value) => values.add(value))
     function push(peer, message) {
@@ -54,7 +55,7 @@ async function createNode(onLine: string, retry = 'setTimeout(() => push(peer, m
       return harness.sandbox.run(bundle, plans, keepTrace, runOptions)
     },
   }
-  const listRepeats = () => traces.filter(({ plan }) => plan.readsMore)
+  const listRepeats = () => traces.filter(({ plan }) => plan.isolatesReads)
   return { options: { ...options, sandbox }, traces, listRepeats }
 }
 
@@ -67,17 +68,31 @@ describe('a correct node whose input arms a timer that logs, and one that applie
     ['10 ms and 50 ms', logAndBatch],
     ['0 ms and 200 ms', 'arm(log, 0); arm(apply, 200)'],
     ['a random time and 50 ms', 'arm(log, 5 * Math.random()); arm(apply, 50)'],
+    ['20 ms each, which any input restarts', 'debounce(log, 20); debounce(apply, 20)'],
   ])('passes a replay with delays of %s', async (_, onLine) => {
     const { options, listRepeats } = await createNode(onLine)
     expect((await replay(options, runId)).report.verdict).toBe('passed')
     expect(listRepeats()).not.toEqual([])
   })
 
-  it('passes a grading, and its debrief gets more reads too', async () => {
+  it('passes a grading, and its debrief isolates its reads too', async () => {
     // Each line leaves its own timer, whose delay is close to the batch's.
     const { options, listRepeats } = await createNode('setTimeout(log, 40); arm(apply, 50)')
     expect((await grade({ ...options, passed: new Map() })).report.verdict).toBe('passed')
     expect(listRepeats().map(({ plan }) => plan.scenario)).toContain('debrief')
+  })
+
+  it('has each value when its batch would end without our reads', async () => {
+    const { options } = await createNode(logAndBatch)
+    const { featuredRun } = await replay(options, runId)
+    const run = new Run(featuredRun as Trace)
+    const waits = run
+      .events('learn')
+      .filter(({ cause }) => run.trace.events[cause as number]?.kind === 'timer')
+      .map(({ node, at }) =>
+        run.events('deliver').some((other) => other.dest === node && Math.abs(at - other.at - 50) < 0.01),
+      )
+    expect(new Set(waits)).toEqual(new Set([true]))
   })
 
   it('passes fuzzing', async () => {
@@ -100,38 +115,39 @@ describe('a correct node whose input arms a timer that logs, and one that applie
   })
 })
 
+it('passes a node whose deadlines our reads multiply beyond the cap on timers', async () => {
+  const { options, traces } = await createNode(
+    "apply(); log.reads ??= 0; if (id === 'n1' && src === 'c0' && body.type === 'read' && ++log.reads < 4) for (let i = 0; i < 8000; i++) setTimeout(() => {}, 60_000)",
+  )
+  expect((await replay(options, runId)).report.verdict).toBe('passed')
+  expect(traces[0]?.end).toMatchObject({ kind: 'capped', cap: 'timers' })
+})
+
 it.each([
-  ['fails without a skipped read', 'apply()', retryTooFast, 'violated', false],
+  ['fails without a read that sets a timer', 'apply()', retryTooFast, 'violated', false],
   ['passes with skipped reads', 'apply(); arm(log, 10)', undefined, 'passed', true],
-])("doesn't repeat a run that %s", async (_, onLine, retry, verdict, hasSkipped) => {
+])("doesn't repeat a run that %s", async (_, onLine, retry, verdict, hasTimer) => {
   const { options, traces, listRepeats } = await createNode(onLine, retry)
   expect((await replay(options, runId)).report.verdict).toBe(verdict)
-  expect(traces.some(({ end }) => 'hasSkippedRead' in end)).toBe(hasSkipped)
+  expect(traces.some(({ end }) => 'hasReadSetTimer' in end)).toBe(hasTimer)
   expect(listRepeats()).toEqual([])
 })
 
 describe('a buggy node', () => {
-  it('fails in its first run if the repeat fails too', async () => {
-    const { options, listRepeats } = await createNode('apply(); arm(log, 10)', retryTooFast)
-    const { report, featuredRun } = await replay(options, runId)
+  it('fails for its own bug, and not for the read that we skipped', async () => {
+    const { options, traces } = await createNode(logAndBatch, retryTooFast)
+    const { report } = await replay(options, runId)
+    const { findings } = evaluateRun(options.grader, new Run(traces[0] as Trace))
+    expect(findings.map(({ finding }) => finding.kind === 'fails' && finding.reason)).toContain(
+      'read-has-extra-value',
+    )
     expect(report.verdict).toBe('violated')
-    expect(listRepeats()).not.toEqual([])
-    expect(featuredRun?.plan).not.toHaveProperty('readsMore')
+    expect(report.checks.map(({ reason }) => reason)).not.toContain('read-has-extra-value')
   })
 
-  it('fails although the repeat passes, if only a ticker changes its values', async () => {
-    // As if by luck, it retries slowly enough only after a longer chain of reads than the first run has.
-    const countReads = `if (body.type === 'init') setInterval(() => ((log.reads = 0), apply()), 200)
-      if (body.type === 'topology') send(id, { type: 'gossip_ok', via: id })
-      log.reads = body.type === 'read' && src === 'c0' ? log.reads + 1 : 0
-      if (log.reads > 7) log.isLucky = true
-      arm(log, 10)`
-    const retry = 'setTimeout(() => ((log.reads = 0), push(peer, message)), log.isLucky ? 500 : 30)'
-    const { options, listRepeats } = await createNode(countReads, retry)
+  it('fails if its batch ends after the deadline', async () => {
+    const { options } = await createNode('arm(log, 10); arm(apply, 5500)')
     expect((await replay(options, runId)).report.verdict).toBe('violated')
-    const [repeat] = listRepeats()
-    assert(repeat)
-    expect(hasFailed(evaluateRun(options.grader, new Run(repeat)))).toBe(false)
   })
 
   it('gets no second try at its random choices, if it really missed a deadline', async () => {
@@ -156,12 +172,14 @@ describe('a buggy node', () => {
         send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, ...(body.type === 'read' && { value }) })
       })`
     const options = await harness.createGradeOptions('5.5', source, 'node.cjs')
-    const { report } = await replay(options, {
+    const { report, featuredRun } = await replay(options, {
       task: '5.5',
       scenario: 'generated',
       seed: 1038,
       shrunk: false,
     })
+    // The first run stands only if the repeat passed.
+    expect(featuredRun?.plan).not.toHaveProperty('isolatesReads')
     expect(report.checks.flatMap(({ reason }) => reason ?? [])).toEqual(['wrong-total'])
   })
 
