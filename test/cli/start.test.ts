@@ -78,6 +78,6 @@ describe.concurrent('start without a terminal', () => {
   )
 
   it('fails if a file is in the way of the workspace', async () => {
-    await expectUsageError('start', 'not-a-folder', createTempDir({ 'gossip-workspace': 'a file' }))
+    await expectUsageError('start', 'folder-in-use', createTempDir({ 'gossip-workspace': 'a file' }))
   })
 })
