@@ -115,7 +115,8 @@ describe.concurrent('real processes', () => {
   const isMissing = (name: string) => findExecutable(name, process.env) === undefined
   const testEcho = async (bin: string) =>
     JSON.parse(
-      (await runWorkbench(`test -w echo --nodes n1 --time-limit 1 --json --bin ${bin}`, { cwd })).stdout,
+      (await runWorkbench(`test -w echo --nodes n1 --time-limit 1 --json --real --bin ${bin}`, { cwd }))
+        .stdout,
     )
 
   for (const [runtime, file] of Object.entries({ python3: 'echo.py', deno: './deno.ts', bun: './bun.ts' }))

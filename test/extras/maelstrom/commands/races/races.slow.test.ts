@@ -83,7 +83,7 @@ describe.skipIf(!hasDetector)('a Go node', { timeout: 400_000 }, () => {
     await go(['build', '-race', '-o', 'racy', 'main.go'], cwd, {})
     const { code, stdout, stderr } = await runWorkbench(`${echoTest} --rate 50 --bin ./racy --json`, { cwd })
     expect(JSON.parse(stdout).raceCheck.race.accesses).toEqual(expect.arrayContaining(racingLines))
-    expect({ code, stderr }).toEqual({ code: 1, stderr: '' })
+    expect({ code, stderr }).toEqual({ code: 1, stderr: 'racy runs in real time, without the sandbox.\n' })
   })
 
   it.skipIf(process.platform !== 'linux')('gets no verdict without a C compiler', async () => {
