@@ -49,7 +49,14 @@ export async function isDisturbedByReads(subject: ProgramUnderTest, failure: Fai
   if (await fails(unobserved)) return false
   if (await readsRestartTimer(failingRun.run.plan, subject.grader.writeType, rerun)) return true
   // Another check may hold only because an unobserved run has no replica state.
-  return isConvergenceRule(check) && isBeyondLuck(observed, unobserved, fails)
+  if (!isConvergenceRule(check)) return false
+  // If one read after each write is enough to break the node, any client could do that.
+  const [body = { type: 'read' }] = listReadRequests(observe)
+  const reads = operations
+    .filter((operation) => operation.body.type === subject.grader.writeType)
+    .map(({ at, node }, index) => ({ at: at + 1, client: `c${2 * firstExtraClient + index}`, node, body }))
+  const readOnce = removeObserver({ ...observed, operations: [...observed.operations, ...reads] })
+  return !(await fails(readOnce)) && isBeyondLuck(observed, unobserved, fails)
 }
 
 /** Go's reads have a wall clock of their own, which is within 1 ms of the node's. Whether that difference decides the failure. */

@@ -1,3 +1,4 @@
+import { dependsOnClockOfReads } from '../evaluate/disturbed-run.ts'
 import { evaluateRun, hasFailed } from '../evaluate/evaluate.ts'
 import { restrictGraderToPlan } from '../evaluate/fairness.ts'
 import { canIsolateReads, confirmWithIsolatedReads } from '../evaluate/isolated-reads.ts'
@@ -39,7 +40,7 @@ export async function reportJudgment(
   return addExplanation(job, buildGradeResult(job, judgment))
 }
 
-/** Keeps the original run if the shrunk one fails only because of our reads, as `replay` would pass that one. */
+/** Keeps the original run if the shrunk one fails only because of our reads, as `replay` wouldn't fail that one. */
 export async function shrinkJudgment(
   job: GradingJob,
   judged: Judgment,
@@ -47,7 +48,14 @@ export async function shrinkJudgment(
 ): Promise<Judgment> {
   const shrunk = await shrinkToEarliestFailure(job, judged, singleRun)
   const run = shrunk.failure?.failingRun.run
-  if (job.bundled.kind !== 'built' || !run?.plan.shrunkFrom || !canIsolateReads(run)) return shrunk
+  if (job.bundled.kind !== 'built' || !run?.plan.shrunkFrom) return shrunk
+  const failure = shrunk.failure
+  if (
+    failure?.kind === 'violation' &&
+    (await dependsOnClockOfReads({ ...job, program: job.bundled.bundle }, failure))
+  )
+    return judged
+  if (!canIsolateReads(run)) return shrunk
   const grader = await restrictGraderToPlan(job, run.plan)
   const subject = { ...job, grader, program: job.bundled.bundle }
   const evaluation = evaluateRun(grader, run)

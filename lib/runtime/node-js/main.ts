@@ -87,7 +87,7 @@ export function run(
         onReply(index, reply)
       })
     },
-    isReplyOverdue: () => !node.isReady || unansweredReads > 0,
+    isReplyOverdue: () => unansweredReads > 0,
   }
   const running = program({
     ...globals,

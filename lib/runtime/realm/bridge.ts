@@ -78,7 +78,7 @@ export type ProgramFactory = (globals?: object) => unknown
 
 /** Implemented by the node runtime and by the stdio adapter. */
 export type MessageReceiver = {
-  /** Whether a stdin/stdout program has yet to reply to `init`, or to the read that it just got. */
+  /** Whether a stdin/stdout program has yet to reply to the read that it just got. */
   isReplyOverdue?(): boolean
   receive(message: Message, contractViolation: string | undefined): void
   /** `reply` is undefined until the node is initialized. */

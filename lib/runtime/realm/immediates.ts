@@ -9,7 +9,7 @@ const maxAfterLeftover = 8
 /**
  * The timers that `setImmediate` has set during the current call into a program. They normally take 1 ms, which lets
  * messages interleave with them, as they can in Node.js. That's too late for a read, so once a stdin/stdout node
- * has deferred its reply to one, or to `init`, its immediates run as part of the call that set them.
+ * has deferred its reply to one, its immediates run as part of the call that set them.
  */
 export class ImmediateQueue {
   /** Not an array, because the program can replace its methods. */

@@ -206,3 +206,19 @@ describe('a JavaScript node', () => {
     expect(await gradeJs(onLine)).toEqual(expected)
   })
 })
+
+it.each([
+  ['5.5-lost-update.js', 'generated', 1003, 'wrong-total'],
+  ['4.4-delayed-tie-reversed.js', 'race-lww', 1002, 'missing-version'],
+  ['2.4-deferred-push-only.js', 'partition', 1001, 'push-only'],
+  ['1.1-read-drains-outbox.js', 'line-of-5', 1001, 'value-missing'],
+])(
+  "%s fails, although it defers work or is hurt by any client's read",
+  async (name, scenario, seed, reason) => {
+    const [task = ''] = name.split('-')
+    const options = await harness.createGradeOptions(task, readProgram(`stdio/${name}`), name)
+    const { report } = await replay(options, { task, scenario, seed, shrunk: false })
+    expect(report.verdict).toBe('violated')
+    expect(report.checks).toContainEqual(expect.objectContaining({ status: 'failed', reason }))
+  },
+)

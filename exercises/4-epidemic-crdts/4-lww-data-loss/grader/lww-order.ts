@@ -26,6 +26,8 @@ const getMaxTimestamps = memoizePerRun((run) => {
   const readClock = createClockReader(run.trace)
   const readMaxClock = (node: string, point: TracePoint) => Math.floor(readClock(node, point)) + logicalStepMs
   const maxTimestamps = new Map<Write, number>()
+  // The same, for a node that reads its own clock when a write arrives.
+  const maxAtArrival = new Map<Write, number>()
   const jumps = run.events('clock')
   for (const write of getWrites(run)) {
     const { operation, node, key, received, clock } = write
@@ -48,19 +50,28 @@ const getMaxTimestamps = memoizePerRun((run) => {
     const clocksBeforeJumps = jumps
       .filter(({ id }) => id < latest.id)
       .map((jump) => readMaxClock(jump.node, { at: jump.at, id: jump.id - 1 }))
-    const lastClock = Math.floor(readClock(node, latest))
-    maxTimestamps.set(
-      write,
-      isOvertaken ? Infinity : Math.max(clock, lastClock, ...raised, ...peerClocks, ...clocksBeforeJumps),
-    )
+    const maxTimestamp = isOvertaken
+      ? Infinity
+      : Math.max(clock, ...raised, ...peerClocks, ...clocksBeforeJumps)
+    maxAtArrival.set(write, maxTimestamp)
+    maxTimestamps.set(write, Math.max(maxTimestamp, Math.floor(readClock(node, latest))))
   }
-  return maxTimestamps
+  return { maxTimestamps, maxAtArrival, readClock }
 })
 
 /** Whether `a` has the higher timestamp and node ID in every correct program, judging by the clocks alone. */
 export function winsByClock(run: Run, a: Write, b: Write): boolean {
-  const maxTimestamp = getMaxTimestamps(run).get(b) ?? Infinity
-  return a.clock === maxTimestamp ? a.node > b.node : a.clock > maxTimestamp
+  const { maxTimestamps, maxAtArrival, readClock } = getMaxTimestamps(run)
+  const beats = (clock: number, max = Infinity): boolean => (clock === max ? a.node > b.node : clock > max)
+  if (beats(a.clock, maxTimestamps.get(b))) return true
+  // A program that delays two writes equally reads its clock at the same point for both.
+  const reply = findDelayedReply(a.operation)
+  const otherReply = findDelayedReply(b.operation)
+  if (!reply || !otherReply || Math.abs(reply.at - a.received.at - (otherReply.at - b.received.at)) > 1e-6)
+    return false
+  return (
+    beats(a.clock, maxAtArrival.get(b)) && beats(Math.floor(readClock(a.node, reply)), maxTimestamps.get(b))
+  )
 }
 
 /** The writes to one key that could win in a correct program. */
