@@ -229,13 +229,19 @@ function findOpeningOfDeferred(run: Run, { node, value, id }: EventOf<'learn'>):
 const takeRecent = (sends: EventOf<'send'>[]): EventOf<'send'>[] =>
   sends.filter(({ at }) => at >= (sends.at(-1)?.at ?? 0) - intervalMs)
 
-/** The messages without values that a timer sent, and that have the type and fields of the first, which can't have been a response. */
+/** The messages without values that a timer sent, and that have the type, fields and flags of the first, which can't have been a response. */
 const getOpenings = memoizePerRun((run) => {
   const sends = run
     .forwards()
     .flatMap(({ event }) => (run.replicas.countValuesIn(event.body) === 0 ? event : []))
   const [first] = sends
-  const getShape = ({ body }: EventOf<'send'>): string => [body.type, ...Object.keys(body).sort()].join()
+  const getShape = ({ body }: EventOf<'send'>): string =>
+    [
+      body.type,
+      ...Object.entries(body).map(([key, value]) => (typeof value === 'boolean' ? `${key}=${value}` : key)),
+    ]
+      .sort()
+      .join()
   const fromTimers = sends.filter((send) => run.triggerOf(send).kind === 'timer')
   return new Set(fromTimers.filter((send) => first && getShape(send) === getShape(first)))
 })
