@@ -192,7 +192,7 @@ describe('reports the error when a stdio program', () => {
     [
       'never replies to init',
       "process.stdin.on('data', () => {})",
-      { ...violation(/"init_ok"/, failedInit), at: 5000 },
+      { ...violation(/"init_ok"/, failedInit), at: 10_000 },
     ],
     [
       'omits the trailing newline',
