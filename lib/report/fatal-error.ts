@@ -38,7 +38,7 @@ export const disturbedByReads: FatalError = {
     'The workbench reads each node after every event, and your program failed only with those reads. ' +
     'A read may restart one of your timers, as it would with `time.After` in a `select` that also serves reads. ' +
     "So we couldn't tell whether the program is correct. " +
-    'Use a timer that requests never restart, such as a ticker, or grade the program as real processes, with `--bin`.',
+    'Use a timer that requests never restart, such as a ticker, or grade the program as real processes, with `--real`.',
 }
 
 export const disturbedByClock: FatalError = {
@@ -47,7 +47,7 @@ export const disturbedByClock: FatalError = {
   fatalError:
     "The workbench reads each node after every event, and those reads see a wall clock that is up to 1 ms from the node's own. " +
     "That difference made a check fail, so we couldn't tell whether the program is correct. " +
-    'Order reads and writes with a counter instead of `time.Now`, or grade the program as real processes, with `--bin`.',
+    'Order reads and writes with a counter instead of `time.Now`, or grade the program as real processes, with `--real`.',
 }
 
 export const floodedByReads: FatalError = {

@@ -71,6 +71,7 @@ export async function compareWithObserved(
   const message = `${finding.message} Of ${seeds} seeds, ${without} failed without its reads, and ${withReads} with them.`
   if (withReads > 0 || without < minFailures) return { run, finding: { ...finding, message } }
   const advice =
-    "The program worked only while it was being read. Don't rely on a read to start or speed up anything."
+    "The program worked only while it was being read. Don't rely on a read to start or speed up anything. " +
+    'Our reads can also hide a race across `setImmediate`.'
   return { run, finding: { ...finding, reason: 'depends-on-reads', message: `${message} ${advice}` } }
 }
