@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
+import type { Language } from '../track/languages.ts'
 import type { Task } from '../track/task.ts'
 
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */
@@ -16,7 +17,15 @@ export const workspaceFormat = 1
 export const defaultWorkspaceName = 'gossip-workspace'
 
 /** The absolute path of the learner's file for a task, which may not exist. */
-export function taskFilePath(workspace: Workspace, task: Task): string {
+export function taskFilePath(workspace: Workspace, task: Task, language: Language = 'ts'): string {
+  // Each Go program needs a folder of its own. They share a module, so that they can import the learner's packages.
+  if (language === 'go')
+    return join(
+      workspace.folder,
+      'go',
+      `${task.number}-${basename(task.folder).replace(/^\d+-/, '')}`,
+      'main.go',
+    )
   return join(workspace.folder, basename(dirname(task.folder)), `${basename(task.folder)}.ts`)
 }
 

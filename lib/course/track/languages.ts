@@ -1,0 +1,10 @@
+/** The languages that have a stub for every task. A JavaScript program counts as TypeScript. */
+export const languageNames = { ts: 'TypeScript', go: 'Go' } as const
+
+export type Language = keyof typeof languageNames
+
+export const languages = Object.keys(languageNames) as Language[]
+
+export function getLanguage(file: string): Language {
+  return /\.go$/i.test(file) ? 'go' : 'ts'
+}
