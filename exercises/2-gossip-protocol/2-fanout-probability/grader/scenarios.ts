@@ -26,9 +26,9 @@ import {
 } from './checks.ts'
 
 export const contract: Contract = {
-  calc_fanout: { nodes: 'number', target_prob: 'number', rounds: 'number', 'model?': 'string' },
-  simulate_gossip: { nodes: 'number', fanout: 'number', rounds: 'number', trials: 'number' },
-  find_fanout: { nodes: 'number', rounds: 'number' },
+  calc_fanout: { nodes: 'integer', target_prob: 'number', rounds: 'integer', 'model?': 'string' },
+  simulate_gossip: { nodes: 'integer', fanout: 'integer', rounds: 'integer', trials: 'integer' },
+  find_fanout: { nodes: 'integer', rounds: 'integer' },
 }
 
 export const replySchemas: ReplySchemas = {
