@@ -1,45 +1,68 @@
 import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
+import type { Language } from './languages.ts'
 import { allTasks, loadTrack } from './load.ts'
 import { findPackageRoot } from './root.ts'
 import type { Task } from './task.ts'
 
-export function readStub({ folder }: Task): string {
-  return readCourseFile(join(folder, 'stub.ts'))
+/** `npm run stubs` generates each stub.go from the task's messages. */
+export function readStub({ folder }: Task, language: Language = 'ts'): string {
+  return readCourseFile(join(folder, `stub.${language}`))
+}
+
+const projectFiles: Record<Language, string[]> = { ts: [], go: ['go/go.mod', 'go/go.sum'] }
+
+/** The files that a language's stubs need in order to build, by their path in the workspace. */
+export function readProjectFiles(language: Language): Record<string, string> {
+  return Object.fromEntries(projectFiles[language].map((file) => [file, readExerciseFile(file)]))
 }
 
 /**
- * Whether `source` is the task's stub from any release, however it's formatted. Without a task, any task's stub counts.
- * A comment is an edit, so an untouched stub can be replaced without losing anything.
+ * Whether `source` is the task's stub from any release, in any language, however it's formatted. Without a task, any
+ * task's stub counts. A comment is an edit, so an untouched stub can be replaced without losing anything.
  */
 export function isUntouchedStub(source: string, task?: Task): boolean {
-  const text = stripFormatting(source)
-  if (task !== undefined) return text === stripFormatting(readStub(task)) || isInHistory(text, task)
-  allStubs ??= new Set(allTasks(loadTrack()).flatMap(listStubVersions).map(stripFormatting))
-  return allStubs.has(text)
+  const language = detectLanguage(source)
+  const listTexts = (one: Task) => [...readHistory(one, language), readStub(one, language)].map(normalize)
+  if (task !== undefined) return listTexts(task).includes(normalize(source))
+  allStubs[language] ??= new Set(allTasks(loadTrack()).flatMap(listTexts))
+  return allStubs[language].has(normalize(source))
 }
 
 /** Whether `source` is an untouched stub that has changed since its release. */
 export function isOutdatedStub(source: string, task: Task): boolean {
-  const text = stripFormatting(source)
-  return text !== stripFormatting(readStub(task)) && isInHistory(text, task)
+  const isCurrent = normalize(source) === normalize(readStub(task, detectLanguage(source)))
+  return !isCurrent && isUntouchedStub(source, task)
 }
 
-/** Every version of the task's stub, oldest first. `npm run stubs` writes these lists to the history. */
+/** Every version of the task's TypeScript stub, oldest first. */
 export function listStubVersions(task: Task): string[] {
-  return [...new Set([...readHistory(task), readStub(task)])]
+  return [...new Set([...readHistory(task, 'ts'), readStub(task)])]
 }
 
-let allStubs: Set<string> | undefined
-let historyByTask: Record<string, string[]> | undefined
+const historyFiles: Record<Language, string> = { ts: 'stub-history.json', go: 'go/stub-history.json' }
+const histories: { [language in Language]?: Record<string, string[]> } = {}
+const allStubs: { [language in Language]?: Set<string> } = {}
 
-function readHistory({ number }: Task): string[] {
-  historyByTask ??= JSON.parse(readCourseFile(join(findPackageRoot(), 'exercises', 'stub-history.json')))
-  return historyByTask?.[number] ?? []
+/** The versions that `npm run stubs` has recorded, oldest first. */
+export function readHistory({ number }: Task, language: Language): string[] {
+  histories[language] ??= JSON.parse(readExerciseFile(historyFiles[language]))
+  return histories[language]?.[number] ?? []
 }
 
-function isInHistory(text: string, task: Task): boolean {
-  return readHistory(task).some((stub) => stripFormatting(stub) === text)
+function readExerciseFile(file: string): string {
+  return readCourseFile(join(findPackageRoot(), 'exercises', file))
+}
+
+/** Only has to be right about stubs. */
+function detectLanguage(source: string): Language {
+  return /^package main\b/m.test(source) ? 'go' : 'ts'
+}
+
+/** Go's formatters also disagree on the order of imports. */
+function normalize(source: string): string {
+  const sortWords = (text: string) => text.split(/\s+/).sort().join(' ')
+  return stripFormatting(source.replace(/(?<=^import \()[^()]*/m, sortWords))
 }
 
 /**

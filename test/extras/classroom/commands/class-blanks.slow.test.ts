@@ -22,7 +22,7 @@ function submit(upload: Upload): string {
   return cwd
 }
 
-const [stub = ''] = allTasks(loadTrack()).map(readStub)
+const [stub = ''] = allTasks(loadTrack()).map((task) => readStub(task))
 const toUtf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')
 const toZip = (text: string) => zipSync({ '0.1.ts': Buffer.from(text) })
 const taskFile = '0-warm-up/1-echo.ts'

@@ -9,7 +9,7 @@ export type Program = 'pass' | 'fail' | 'empty' | 'go' | 'notes' | 'misplaced'
 
 const taskFile = '0-warm-up/1-echo.ts'
 // A few stubs stand for all of them, which keeps the test fast.
-const [echoStub = '', broadcastStub = ''] = allTasks(loadTrack()).map(readStub)
+const [echoStub = '', broadcastStub = ''] = allTasks(loadTrack()).map((task) => readStub(task))
 const workspace = {
   ...workspaceFiles,
   [taskFile]: echoStub,

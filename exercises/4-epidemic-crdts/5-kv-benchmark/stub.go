@@ -1,0 +1,96 @@
+// Task 4.5: Benchmark Gossip KV Store Performance
+//
+// Read the task with: npx workbench show 4.5
+// Where it says that the stub supplies a handler, this stub has a TODO.
+// The Go API is documented in ../../.workbench/types/go-api.md.
+package main
+
+import (
+	"encoding/json"
+	"log"
+	"math/rand"
+
+	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
+)
+
+func main() {
+	n := maelstrom.NewNode()
+
+	// Each message is handled in its own goroutine, so guard any state that you
+	// declare here with a sync.Mutex.
+
+	// n.ID() and n.NodeIDs() are empty until init arrives, so start any timers
+	// here. The library sends the reply.
+	n.Handle("init", func(msg maelstrom.Message) error {
+		return nil
+	})
+
+	n.Handle("bench_write", func(msg maelstrom.Message) error {
+		var req struct {
+			Key   string `json:"key"`
+			Value any    `json:"value"`
+		}
+		if err := json.Unmarshal(msg.Body, &req); err != nil {
+			return err
+		}
+
+		// TODO: replace the error below with this reply:
+		//	return n.Reply(msg, map[string]any{"type": "bench_write_ok"})
+		return maelstrom.NewRPCError(maelstrom.NotSupported,
+			"Not written yet: handle bench_write.")
+	})
+
+	n.Handle("gossip", func(msg maelstrom.Message) error {
+		// TODO: decode and handle this message from a peer. It needs no reply.
+		return nil
+	})
+
+	n.Handle("bench_read", func(msg maelstrom.Message) error {
+		var req struct {
+			Key string `json:"key"`
+		}
+		if err := json.Unmarshal(msg.Body, &req); err != nil {
+			return err
+		}
+
+		// TODO: if this node has the key, reply:
+		//	return n.Reply(msg, map[string]any{
+		//		"type":  "bench_read_ok",
+		//		"value": nil,
+		//	})
+		return maelstrom.NewRPCError(maelstrom.KeyDoesNotExist, "Key not found")
+	})
+
+	n.Handle("bench_report", func(msg maelstrom.Message) error {
+		// TODO: fill in the reply from this node's state.
+		return n.Reply(msg, map[string]any{
+			"type":              "bench_report_ok",
+			"total_writes":      0,
+			"total_gossip_msgs": 0,
+			"msgs_per_write":    0.0,
+			"keys_stored":       0,
+			// See the task for "convergence_ms".
+			// See the task for "lag_ms".
+		})
+	})
+
+	// Run fails on a message that has no handler. That includes a peer's reply
+	// to n.Send, so use n.RPC for a message that gets a reply. n.RPC and n.Reply
+	// round integers above 2^53, so send a 64-bit hash as a string.
+	if err := n.Run(); err != nil {
+		log.Fatal(err)
+	}
+}
+
+// pickPeers picks count different peers at random, or all of them if there are
+// fewer.
+func pickPeers(n *maelstrom.Node, count int) []string {
+	var peers []string
+	ids := n.NodeIDs()
+	for _, i := range rand.Perm(len(ids)) {
+		if ids[i] != n.ID() && len(peers) < count {
+			peers = append(peers, ids[i])
+		}
+	}
+	return peers
+}
