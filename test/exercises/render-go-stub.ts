@@ -1,5 +1,6 @@
 import type { Task } from '../../lib/course/track/task.ts'
 import type { Grader } from '../../lib/rules/grader/grader.ts'
+import { buildSeededPlan } from '../../lib/rules/grader/planned-runs.ts'
 import type { FieldKind, FieldKinds } from '../../lib/simulator/protocol/contract.ts'
 
 type ReplySchema = Grader['replySchemas'][string]
@@ -53,7 +54,16 @@ export function renderGoStub({ number, title }: Task, grader: Grader, stub: stri
     .map(([code, type = '']) => renderHandler(type, grader, code))
     .join('\n\n')
   const imports = [handlers.includes('json.') && 'encoding/json', 'log', picksPeers && 'math/rand']
-  const statements = [hasPeers && initHandler, handlers, hasPeers ? `${runNote}\n${run}` : run]
+  // The node API ignores a `topology` that has no handler, so a task may send one that it doesn't declare.
+  const ignoresTopology =
+    !('topology' in grader.contract) &&
+    grader.scenarios.some((scenario) => buildSeededPlan(scenario, 1).topology !== undefined)
+  const statements = [
+    hasPeers && initHandler,
+    ignoresTopology && topologyHandler,
+    handlers,
+    hasPeers ? `${runNote}\n${run}` : run,
+  ]
   return `// Task ${number}: ${title}
 //
 // Read the task with: npx workbench show ${number}
@@ -82,6 +92,11 @@ const initHandler = `// n.ID() and n.NodeIDs() are empty until init arrives, so 
 // here. The library sends the reply.
 n.Handle("init", func(msg maelstrom.Message) error {
 	return nil
+})`
+
+const topologyHandler = `n.Handle("topology", func(msg maelstrom.Message) error {
+	// This task doesn't need the topology.
+	return n.Reply(msg, map[string]any{"type": "topology_ok"})
 })`
 
 const runNote = `// Run fails on a message that has no handler. That includes a peer's reply

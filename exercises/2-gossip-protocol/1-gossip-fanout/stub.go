@@ -24,6 +24,11 @@ func main() {
 		return nil
 	})
 
+	n.Handle("topology", func(msg maelstrom.Message) error {
+		// This task doesn't need the topology.
+		return n.Reply(msg, map[string]any{"type": "topology_ok"})
+	})
+
 	n.Handle("configure", func(msg maelstrom.Message) error {
 		var req struct {
 			Fanout int `json:"fanout"`
