@@ -1,5 +1,7 @@
 import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
+import { adaptGoalToGo, readGoReference } from './go-notes.ts'
+import type { Language } from './languages.ts'
 import { writeLimitsSection } from './limits.ts'
 import { type Prediction, splitIdea } from './prediction.ts'
 import { findPackageRoot } from './root.ts'
@@ -25,7 +27,7 @@ export type TaskSections = {
 /** `rule` is the first paragraph under the check's heading. */
 export type CheckDescription = { name: string; isStar: boolean; rule: string }
 
-export function readTaskSections(task: Task): TaskSections {
+export function readTaskSections(task: Task, language: Language = 'ts'): TaskSections {
   const sections = readTaskText(task).split(/^(?=## )/m)
   const indexOf = (heading: string) => sections.findIndex((section) => section.startsWith(`## ${heading}\n`))
   const read = (heading: string) => (sections[indexOf(heading)] ?? '').replace(/^.*\n+/, '').trimEnd()
@@ -37,12 +39,13 @@ export function readTaskSections(task: Task): TaskSections {
     opening: first.startsWith('## ') ? '' : first.trim(),
     problem: read('Problem'),
     ...splitIdea(read('Idea'), task.number),
-    goal: read('Goal'),
+    goal: language === 'go' ? adaptGoalToGo(read('Goal'), task) : read('Goal'),
     checks: checks.sort((a, b) => Number(a.isStar) - Number(b.isStar)),
     details: [
       '## Details\n',
       rules,
       writeLimitsSection(task.limits),
+      language === 'go' && readGoReference(),
       ...sections.slice(indexOf('Details') + 1),
     ]
       .filter(Boolean)

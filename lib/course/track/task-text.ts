@@ -2,6 +2,8 @@ import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
 import { unusualDataTag, unusualDataTopic, writeDataHint } from './data-hint.ts'
+import { adaptHintToGo } from './go-notes.ts'
+import type { Language } from './languages.ts'
 import { limitsTag, writeLimitHint } from './limit-hint.ts'
 import { readReadme } from './readme.ts'
 import type { Task } from './task.ts'
@@ -32,8 +34,8 @@ export function readTaskText(task: Task): string {
   return readReadme(task.folder, task.number).body
 }
 
-/** The hints in hints.md, then the generated ones about limits and unusual data. */
-export function readTaskHints(task: Task): Hint[] {
+/** The hints in hints.md, then the generated ones about limits and unusual data. The language changes only their text. */
+export function readTaskHints(task: Task, language: Language = 'ts'): Hint[] {
   const file = join(task.folder, 'hints.md')
   const markdown = readCourseFile(file).replaceAll('\r\n', '\n')
   const hints = splitSections(markdown, '##').flatMap((section) => parseTopic(section, file))
@@ -43,7 +45,12 @@ export function readTaskHints(task: Task): Hint[] {
   ]
   for (const { topic, checks, text } of generated)
     if (text !== undefined) hints.push({ topic, step: 'nudge', checks, text })
-  return hints.map((hint, index) => ({ id: `${hint.topic}/${hint.step}`, level: index + 1, ...hint }))
+  return hints.map((hint, index) => ({
+    id: `${hint.topic}/${hint.step}`,
+    level: index + 1,
+    ...hint,
+    text: language === 'go' ? adaptHintToGo(hint.text, task) : hint.text,
+  }))
 }
 
 type Section = { heading: string; body: string }
