@@ -20,7 +20,7 @@ export const dataMistakes = {
     title: 'A falsy value is mishandled',
     cause:
       'The usual reason is a truthiness test, such as "if (value)" or "value || …", which rejects 0, "", false and null.',
-    fix: 'This value is falsy, so `if (value)` and `||` take it for missing. Test with `has()` or `=== undefined`.',
+    fix: '`if (value)`, `||` and encoders that omit empty fields take this value for missing. Test for presence instead.',
     exampleTask: '0.1',
   },
   coerced: {
@@ -28,7 +28,7 @@ export const dataMistakes = {
     title: 'Numbers and strings are mixed up',
     cause:
       '1 and "1" are different values. They collide if the program converts one to the other, as an object key does.',
-    fix: 'Object keys, String(), Number(), join() and == mix up numbers and strings. Use a Map or a Set, JSON.stringify and ===.',
+    fix: 'Object keys, conversions, joins and loose equality mix up numbers and strings. Store values as they are, or as JSON.',
     exampleTask: '1.1',
   },
   'near-duplicate': {
@@ -44,7 +44,7 @@ export const dataMistakes = {
     title: 'Punctuation or whitespace is mishandled',
     cause:
       'Keys and values can contain any character. The program may join them into a string and split it again, or trim them.',
-    fix: 'Send arrays and objects, or use JSON.stringify, so that a string can contain any character.',
+    fix: 'Send arrays and objects, or encode values as JSON, so that a string can contain any character.',
     exampleTask: '4.1',
   },
   structured: {

@@ -11,7 +11,7 @@ export const echoesToSender: Mistake = {
   title: 'Values are echoed to the sender',
   cause:
     'The node may forward a value to all its tree neighbors, including the one that sent it, or repeat the value in an ack.',
-  fix: "Check that forwarding skips the sender, which is src in the handler's second parameter. If you send acks, make them replies.",
+  fix: 'Check that forwarding skips the sender, which is the src of the message that brought the value. If you send acks, make them replies.',
   exampleTask: '1.2',
   /** Detects values that follow a single tree but are also sent back to the node they came from. */
   *evidence(run) {

@@ -5,8 +5,8 @@ import type { Mistake } from './mistake.ts'
 export const sendsToSelf: Mistake = {
   slug: 'sends-to-self',
   title: 'A node sends messages to itself',
-  cause: 'The node may take its peers from a list that includes itself, such as node.nodeIds.',
-  fix: "Check that the list from which you choose peers doesn't contain node.id.",
+  cause: 'The node may take its peers from a list that includes itself, such as the list of all node IDs.',
+  fix: "Check that the list from which you choose peers doesn't contain the node's own ID.",
   exampleTask: '1.3',
   *evidence({ index }) {
     const selfSends = index.serverMessages.filter(({ event }) => event.src === event.dest)

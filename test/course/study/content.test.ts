@@ -85,6 +85,13 @@ it("every mistake's title and fix fit in three rows of an 80-column screen", asy
   expect(tooLong.map(({ slug }) => slug)).toEqual([])
 })
 
+it("no mistake's advice needs the node API, which a Go program lacks", async () => {
+  const catalog = await loadKnownMistakes(root, allTasks(track), [])
+  const needsApi = (text: string) =>
+    /\b(node|JSON|performance)\.[a-z]/.test(text.split('In the node API,')[0] ?? '')
+  expect(catalog.filter(({ cause, fix }) => [cause, fix].some(needsApi)).map(({ slug }) => slug)).toEqual([])
+})
+
 describe('the key mistakes', () => {
   it("are declared by their tasks' graders", async () => {
     const keyMistakes = loadKeyMistakes(root, track)

@@ -6,9 +6,9 @@ export const mistakes: Mistake[] = [
     slug: 'missing-in-reply-to',
     title: "A message to the client doesn't name its request",
     cause:
-      "The message's in_reply_to is missing or wrong. If you use node.send, it doesn't set that field. " +
+      "The message's in_reply_to is missing or wrong. A one-way send doesn't set that field. " +
       'A client can have several requests pending, so it ignores messages without the right in_reply_to.',
-    fix: "Return { type: 'echo_ok', echo } from the handler: in_reply_to is filled in with the request's msg_id.",
+    fix: "Send echo_ok as a reply, which gets the request's msg_id as its in_reply_to. If your handlers return their replies, return it.",
     *evidence(run) {
       for (const operation of run.requests('echo').filter(({ reply }) => !reply)) {
         const { client, node, request, invokedAt } = operation

@@ -38,7 +38,7 @@ export const mistakes: Mistake[] = [
     cause:
       'The nodes may disagree about the tree. If only one endpoint uses a link, values miss nodes or arrive twice. ' +
       'Check whether each node uses itself as the root, or chooses links randomly.',
-    fix: 'Check that every node uses the same root (not node.id), makes no random choices, and sends to both its parent and its children.',
+    fix: 'Check that every node uses the same root (not itself), makes no random choices, and sends to both its parent and its children.',
     /**
      * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from elsewhere.
      * B must relay to some other node, or the bug could be that it never forwards at all.

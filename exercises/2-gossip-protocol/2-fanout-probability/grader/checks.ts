@@ -205,7 +205,7 @@ export function* variesResults(run: Run) {
     if (rate === 0 || rate === 1 || results.some((result) => result.rate !== rate)) continue
     const pAllEqual = computeModeProbability(params.trials, theory.pSuccess) ** (results.length - 1)
     if (pAllEqual > identicalResultsRate) continue
-    yield failPool(pool, 'Each request is a new experiment: select peers with node.random().', {
+    yield failPool(pool, 'Each request is a new experiment: select peers at random.', {
       reason: 'identical-results',
       message:
         `delivery_rate was ${rate} every time. ` +

@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
       'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
     fix:
       'Check that the values are sorted before hashing, and that no two can tie. ' +
-      'A plain sort() ties 1 and "1", and localeCompare ties some strings.',
+      'In JavaScript, sort() ties 1 and "1", and localeCompare ties some strings.',
     reasons: ['unstable-digest'],
     explainsUnusualData: true,
     *evidence(run) {
@@ -31,7 +31,7 @@ export const mistakes: Mistake[] = [
     title: "The digest depends only on the set's size",
     cause:
       'The digest depends only on the number of values. Two nodes with different sets of the same size look identical and never sync.',
-    fix: 'Check that the values themselves reach the hash. For example, JSON.stringify each value, then sort and join the strings.',
+    fix: 'Check that the values themselves reach the hash. For example, encode each value as JSON, then sort and join the strings.',
     reasons: ['digest-collision'],
     *evidence(run) {
       const samples = getDigestSamples(run)
@@ -49,7 +49,7 @@ export const mistakes: Mistake[] = [
     title: 'Ambiguous digest encoding',
     cause:
       'Values may be hashed as plain strings. Then 1 and "1" look the same, and two concatenated values can look like one.',
-    fix: 'Hash an unambiguous encoding. JSON.stringify each value to keep its quotes, then sort the strings and join them with commas.',
+    fix: 'Hash an unambiguous encoding. Encode each value as JSON to keep its quotes, then sort the strings and join them with commas.',
     reasons: ['digest-collision'],
     explainsUnusualData: true,
     *evidence(run) {

@@ -5,7 +5,7 @@ import { getForwards } from './checks.ts'
 
 /** The simplest tree within the depth and degree limits. */
 const binaryTreeAdvice =
-  'For example, the node at index i of node.nodeIds can have its children at 2i + 1 and 2i + 2.'
+  'For example, the node at index i of the list of node IDs can have its children at 2i + 1 and 2i + 2.'
 
 export const mistakes: Mistake[] = [
   {
@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
       'The node may build its tree from the "topology" message, which is just a suggestion in this task. ' +
       'A line topology makes the tree too deep, a star makes it too wide, ' +
       'and a disconnected topology leaves nodes out.',
-    fix: 'Check that the tree comes from node.nodeIds, which has the same order on every node, and that tree_info reports that tree. Any two nodes can be linked.',
+    fix: 'Check that the tree comes from the list of node IDs, which is the same on every node, and that tree_info reports that tree. Any two nodes can be linked.',
     reasons: ['cycle', 'disconnected', 'degree-too-high', 'diameter-too-large'],
     *evidence(run, finding) {
       const size = run.nodes.length
@@ -32,10 +32,10 @@ export const mistakes: Mistake[] = [
     title: 'Asymmetric neighbor lists',
     cause:
       'The tree_info replies disagree about the tree. ' +
-      'The nodes may be building it from node.peers, which is different on every node. ' +
+      'The nodes may be building it from their lists of peers, which all differ. ' +
       'Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
     fix:
-      'Check that the tree comes from node.nodeIds, ' +
+      'Check that the tree comes from the list of all node IDs, ' +
       'that a node lists its parent as well as its children, and that each child computes the right parent.',
     reasons: ['asymmetric-edge'],
     *evidence(run, finding) {

@@ -47,7 +47,7 @@ export const mistakes: Mistake[] = [
     title: 'Gossip uses only tree links',
     cause:
       'The node gossips only with its tree neighbors. When one of them crashes, neither the tree nor gossip can reach the nodes behind it.',
-    fix: 'Check that gossip targets come from node.peers, which lists all other nodes.',
+    fix: 'Check that gossip targets are picked from all the other nodes.',
     *evidence(run, finding) {
       const down = run.nodes.filter((node) => !run.liveNodes.includes(node))
       const hasTree = run.messages({ type: treeMessageType }).length > 0

@@ -91,7 +91,7 @@ export const blockedArrivals = subjects.define(
 export function* blocksInbound(run: Run) {
   const leaks = findLeakedValues(run)
   for (const { sent, delivery, learn, command } of leaks) {
-    const hint = sent.isReply ? ' Replies count too, and node.filter sees them before node.rpc does.' : ''
+    const hint = sent.isReply ? ' Replies count too, even to a request from before the block.' : ''
     yield fail({
       reason: learn.cause === delivery.id ? 'accepted-blocked-message' : 'buffered-blocked-message',
       message:

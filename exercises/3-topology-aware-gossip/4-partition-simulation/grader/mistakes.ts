@@ -38,7 +38,7 @@ export const mistakes: Mistake[] = [
     title: 'Messages from blocked peers are handled',
     cause:
       'At least one handler runs for messages from blocked peers. Those peers are unaware of the block, so they keep sending.',
-    fix: 'Check that every incoming message is tested against the current blocklist. node.filter can do this before your handlers run.',
+    fix: 'Check that every incoming message is tested against the current blocklist. In the node API, node.filter can do this for all handlers.',
     reasons: ['accepted-blocked-message', 'replied-to-blocked-peer'],
     *evidence(run) {
       const leaks = findLeakedValues(run)
@@ -66,8 +66,8 @@ export const mistakes: Mistake[] = [
     title: 'RPC replies bypass the blocklist',
     cause:
       'The node stores values from the replies of blocked peers. ' +
-      "A peer can be blocked while its reply is in flight, so a check before node.rpc isn't enough.",
-    fix: 'Check the blocklist when a reply arrives. You can do this in node.filter, which sees replies as well as requests.',
+      "A peer can be blocked while its reply is in flight, so a check before the request isn't enough.",
+    fix: 'Check the blocklist when a reply arrives. In the node API, node.filter sees replies as well as requests.',
     reasons: ['accepted-blocked-message'],
     *evidence(run) {
       for (const { sent, delivery, learn } of findLeakedValues(run)) {

@@ -36,7 +36,7 @@ export const mistakes: Mistake[] = [
     title: 'Removing an absent element blocks a later add',
     cause:
       'The "remove" handler probably writes the tombstone even if the element is absent, so a later add has no effect.',
-    fix: 'Check that "remove" changes nothing if the element is absent, and throws node.error(20, …).',
+    fix: 'Check that "remove" changes nothing if the element is absent, and fails with error 20.',
     *evidence(run) {
       for (const { operation: add, value, removes } of findBlockedAdds(run)) {
         const remove = removes.find(

@@ -21,7 +21,7 @@ export const mistakes: Mistake[] = [
     cause:
       'On each write, the node increments the vector entry for itself instead of the one for the client. ' +
       "All clients of that node share the entry, so one client's blind write appears to dominate another's.",
-    fix: "Increment the entry for the client, which is the message's src: node.on('vv_write', (body, { src }) => …).",
+    fix: 'Increment the entry for the client, which is the src of the vv_write message.',
     *evidence(run, finding) {
       const write = findWrongVector(run, finding)
       if (!write?.reportedVc) return

@@ -89,7 +89,7 @@ export const mistakes: Mistake[] = [
     title: 'Repeated messages are not counted',
     cause:
       "The node's count leaves out messages that a timer sends again, such as retries, so it underreports its traffic.",
-    fix: 'Increment the counter each time you call node.send or node.rpc, even for a retry.',
+    fix: 'Increment the counter for each one-way message or request to a peer, even for a retry.',
     reasons: ['wrong-total-gossip-msgs'],
     evidence: (run) => citeMiscount(run, listWithoutRetries(run)),
     isRefutedBy: (run) => !findMatch(run, listWithoutRetries(run)),
@@ -110,7 +110,7 @@ export const mistakes: Mistake[] = [
     cause:
       'The node leaves one message type out of total_gossip_msgs. ' +
       'The total should include standalone acks and update requests, as well as messages that carry data.',
-    fix: "Route every node.send and node.rpc call through one function that increments the counter. Don't count replies.",
+    fix: "Route every message to a peer through one function that increments the counter. Don't count replies.",
     reasons: ['wrong-total-gossip-msgs'],
     evidence: (run) => citeMiscount(run, listWithoutEachType(run)),
     /** The count is correct in a run that never sends the uncounted type. */
@@ -122,7 +122,7 @@ export const mistakes: Mistake[] = [
     cause:
       'When writes to a key share a millisecond, each gets a higher timestamp than the last. ' +
       "The timestamps run ahead of the writer's clock, so samples that start from them are too short.",
-    fix: "Send the writer's node.now() in a field of its own, and measure from that.",
+    fix: "Send the time on the writer's clock in a field of its own, and measure from that.",
     reasons: ['wrong-delay-p50', 'wrong-delay-p95', 'wrong-delay-max'],
     evidence: citeLagsFromTimestamps,
   },

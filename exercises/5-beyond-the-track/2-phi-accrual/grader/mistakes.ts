@@ -53,7 +53,7 @@ export const mistakes: Mistake[] = [
     title: 'Silence is measured by the wall clock',
     cause:
       'The node times heartbeats with the wall clock. When that clock jumps forward, every peer appears to have gone silent.',
-    fix: 'Measure elapsed time with performance.now(), which is monotonic. Reserve node.now() for the generation number.',
+    fix: 'Measure elapsed time with a monotonic clock. Reserve the wall clock for the generation number.',
     ...matchRuleChange('a clock jump counts as elapsed time', { usesWallClock: true }),
   },
 ]

@@ -64,7 +64,7 @@ export const mistakes: Mistake[] = [
       'When the node runs out of seats, it asks its peers for more ' +
       'but rejects the buyer without waiting for their replies. ' +
       'The extra seats arrive too late for that buyer.',
-    fix: 'Request seats with node.rpc, and await the replies before responding to the buyer. Buyers time out after 1 s.',
+    fix: 'Request seats from peers, and wait for their replies before responding to the buyer. Buyers time out after 1 s.',
     reasons: ['rejected-with-seats-left'],
     /** A node that answers a buyer when a peer's message arrives does wait for its peers. */
     isRefutedBy: (run) =>
