@@ -44,8 +44,8 @@ export function readTaskSections(task: Task, language: Language = 'ts'): TaskSec
     details: [
       '## Details\n',
       rules,
-      writeLimitsSection(task.limits),
-      language === 'go' && readGoReference(),
+      // A Go grading has no limit runs.
+      language === 'go' ? readGoReference() : writeLimitsSection(task.limits),
       ...sections.slice(indexOf('Details') + 1),
     ]
       .filter(Boolean)

@@ -59,6 +59,11 @@ it('says what to write in place of the code that a stub supplies', () => {
   expect(readHint('4.5', 'Getting started/nudge')).toContain('You write the store too.')
 })
 
+it("doesn't promise the limit runs that a Go grading leaves out", () => {
+  expect(readTaskSections(findTask('1.1')).details).toContain('## Limits')
+  expect(readTaskSections(findTask('1.1'), 'go').details).not.toContain('## Limits')
+})
+
 it.each(tasks)('keeps the hints of $number the same hints, and shows Go only on request', (task) => {
   const hints = readTaskHints(task)
   expect(readTaskHints(task, 'go').map(({ id }) => id)).toEqual(hints.map(({ id }) => id))

@@ -19,7 +19,7 @@ it("keeps a diagram of 74 columns whole in an 80-column window, and no task's is
   const { press } = await renderApp({ readTask: () => ({ ...text, idea: `~~~\n${diagram}\n~~~` }) })
   expect(await press('enter', 'shift-tab')).toContain(diagram)
   const lines = allTasks(loadTrack(findPackageRoot()))
-    .map(readTaskSections)
+    .map((task) => readTaskSections(task))
     .flatMap(({ problem, idea, goal }) => [problem, idea, goal].join('\n').match(/^```.*?^```/gms) ?? [])
     .flatMap((block) => block.split('\n'))
   expect(lines.filter((line) => line.length > 74)).toEqual([])
