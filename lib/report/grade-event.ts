@@ -4,10 +4,11 @@ import type { CheckResult, Report, RunOutcome } from './report.ts'
 /** The part of a report that the runs decide. The stars, the counterexample and the debrief come later. */
 export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'passedWith' | 'overBudget' | 'isStorm'>
 
-export type GradingStage = 'checking-races' | 'debriefing'
+export type GradingStage = 'building' | 'checking-races' | 'debriefing'
 
 /** Progress events, listed in the order in which grading emits them. */
 export type GradeEvent =
+  /** Emitted again after the `building` stage. */
   | {
       kind: 'planned'
       checks: { id: string; name: string; required: boolean }[]
@@ -34,6 +35,6 @@ export type GradeEvent =
   | ({ kind: 'verdict' } & EarlyVerdict)
   /** Emitted when shrinking starts, and then for each smaller counterexample. */
   | { kind: 'shrinking'; trace: Trace; failed: CheckResult }
-  /** Slow work has started. The race check comes before the verdict. */
+  /** Slow work has started. The build and the race check come before the verdict. */
   | { kind: 'stage'; stage: GradingStage }
   | { kind: 'done'; report: Report; featuredRun?: Trace | undefined }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { relative } from 'node:path'
 import { findPackageRoot } from '../course/track/root.ts'
 import { isUntouchedStub } from '../course/track/stubs.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
@@ -11,7 +12,6 @@ import type { Report } from '../report/report.ts'
 import type { Grader } from '../rules/grader/grader.ts'
 import type { Bundle, BundleResult } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
-import { findProgressWorkspace } from './other-languages.ts'
 import type { SourceFile } from './program-snapshot.ts'
 
 /** `sources` is the text that was graded. It's set if the program counts as the learner's progress. */
@@ -40,12 +40,12 @@ export async function gradeSubmission(
   const grader = await loadGrader(findPackageRoot(), task)
   const playRematch =
     workspace && grader.answers && ((bundle: Bundle) => tryRematch(workspace, grader, bundle, sandbox))
-  const progressWorkspace = findProgressWorkspace(submission, cwd)
-  const passed = listPassedPrograms(progressWorkspace)
+  const passed = listPassedPrograms(workspace)
   const debrief = options.skipDebrief ? {} : { passed, playRematch }
   const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
   const earlier = passed.get(task.number)
-  const passedWith = isStub && typeof earlier === 'object' ? earlier.passedWith : undefined
+  const other = isStub && typeof earlier === 'object' && earlier.file !== file ? earlier : undefined
+  const passedWith = other?.file === undefined ? other?.passedWith : relative(cwd, other.file)
   const { keepPass, grade = grading.grade } = options
   let sources: SourceFile[] | undefined
   async function buildAndKeepSources(): Promise<BundleResult> {
@@ -53,7 +53,7 @@ export async function gradeSubmission(
     sources = built.sources
     return built.bundled
   }
-  const build = progressWorkspace && buildAndKeepSources
+  const build = workspace && buildAndKeepSources
   const finished = new AbortController()
   const beforeDebrief = (result: GradeResult) =>
     keepPass?.signal.addEventListener('abort', () => keepPass.save({ ...result, sources }), {

@@ -1,22 +1,17 @@
 // Reads what saved-runs.ts writes, and treats an invalid file as missing. It's a separate module so that grading doesn't
 // wait for zod to load.
 
-import { existsSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { relative, sep } from 'node:path'
 import type { z } from 'zod'
 import { ignoreUserError } from '../common/user-error.ts'
 import type { Task } from '../course/track/task.ts'
+import { findProgramFile, findTaskFileLanguage } from '../course/workspace/current-program.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { resolveLinks } from '../course/workspace/paths.ts'
-import { listRunIds, readRun } from '../course/workspace/runs.ts'
+import { getRunKey, listRunIds, readRun, readRunTime } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
-import {
-  defaultWorkspaceName,
-  getResultKey,
-  lastResultPath,
-  taskFilePath,
-  type Workspace,
-} from '../course/workspace/workspace.ts'
+import { defaultWorkspaceName, getResultKey, type Workspace } from '../course/workspace/workspace.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { runBundle } from '../rules/grader/run-plans.ts'
 import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
@@ -24,7 +19,7 @@ import type { Bundle } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import { type SavedRun, savedResultSchema, savedRunSchema } from './saved-run-schemas.ts'
-import { findWorkspaceForRuns, getRunKey, hashBuild, hashTrace } from './saved-runs.ts'
+import { findWorkspaceForRuns, hashBuild, hashTrace } from './saved-runs.ts'
 
 /** `run` is undefined if the program didn't build. */
 export type SavedResult = z.infer<typeof savedResultSchema>
@@ -36,23 +31,29 @@ export function loadSavedRun(
 ): SavedRun | undefined {
   const workspace = findWorkspaceForRuns(submission, session)
   if (workspace === undefined) return undefined
-  // A run that failed with the workspace file can also be replayed with another file, such as a fixed copy.
-  const run =
-    loadOwn(savedRunSchema, id, submission, workspace) ?? validate(savedRunSchema, readRun(workspace, id))
-  return run && runIdForPlan(submission.task.number, run.plan) === id ? run : undefined
+  // A run that failed with the current program can also be replayed with another file, such as a fixed copy.
+  const { task } = submission
+  const run = [submission, { task, workspace, file: findProgramFile(workspace, task) }]
+    .map((program) => loadOwn(savedRunSchema, id, program, workspace))
+    .find((saved) => saved !== undefined)
+  return run && runIdForPlan(task.number, run.plan) === id ? run : undefined
 }
 
-/** Loads the task's latest report. */
-export function loadLastResult(task: Task, workspace: Workspace): SavedResult | undefined {
-  const saved = validate(savedResultSchema, readRun(workspace, getResultKey(task.number)))
+/** Loads the latest report of the task's current program, or of another one. */
+export function loadLastResult(
+  task: Task,
+  workspace: Workspace,
+  program: TaskSubmission = { task, workspace, file: findProgramFile(workspace, task) },
+): SavedResult | undefined {
+  const saved = loadOwn(savedResultSchema, getResultKey(task.number), program, workspace)
   if (saved?.report.task !== task.number) return undefined
   // The saved path is stale if the workspace has moved.
-  return { ...saved, report: { ...saved.report, file: taskFilePath(workspace, task) } }
+  return { ...saved, report: { ...saved.report, file: program.file } }
 }
 
-/** The latest result of `other`, and then that of the workspace file, of which it may be a fixed copy. */
+/** The latest result of `other`, and then that of the current program, of which it may be a fixed copy. */
 function listLastResults(task: Task, workspace: Workspace, other: TaskSubmission | undefined): SavedResult[] {
-  const own = other && loadOwn(savedResultSchema, getResultKey(task.number), other, workspace)
+  const own = other && loadLastResult(task, workspace, other)
   return [own, loadLastResult(task, workspace)].filter((result) => result !== undefined)
 }
 
@@ -123,8 +124,9 @@ async function tryBundle(file: string): Promise<Bundle | undefined> {
 
 export function findLastGradedTask(tasks: Task[], workspace: Workspace): Task | undefined {
   const graded = tasks.flatMap((task) => {
-    const stats = statSync(lastResultPath(workspace, task), { throwIfNoEntry: false })
-    return stats === undefined ? [] : [{ task, at: stats.mtimeMs }]
+    const program = { task, workspace, file: findProgramFile(workspace, task) }
+    const at = readRunTime(workspace, getRunKey(getResultKey(task.number), program))
+    return at === undefined ? [] : [{ task, at }]
   })
   return graded.sort((a, b) => b.at - a.at)[0]?.task
 }
@@ -138,7 +140,8 @@ function loadOwn<Data>(
 ): Data | undefined {
   const load = (key: string) => validate(schema, readRun(workspace, key))
   const current = load(getRunKey(id, submission))
-  if (current !== undefined || submission.workspace !== undefined) return current
+  if (current !== undefined || findTaskFileLanguage(workspace, submission.task, submission.file))
+    return current
   return listPathSuffixes(submission, workspace)
     .map((suffix) => load(id + suffix))
     .find((data) => data !== undefined)

@@ -1,8 +1,9 @@
-// Keeps the last program that passed each task, in `.workbench/passed/<task>.json`. Only another pass replaces it.
+// Keeps the last program that passed each task in each language, in `.workbench/passed/`. Only another pass replaces it.
 
 import { existsSync } from 'node:fs'
 import type { z } from 'zod'
 import { ignoreUserError, UserError } from '../common/user-error.ts'
+import { getLanguage, type Language } from '../course/track/languages.ts'
 import { listRunIds, readRun } from '../course/workspace/runs.ts'
 import { readVersionedFile } from '../course/workspace/versioned-file.ts'
 import { getResultKey, statePath, type Workspace } from '../course/workspace/workspace.ts'
@@ -12,11 +13,13 @@ import type { savedResultSchema } from './saved-run-schemas.ts'
 
 const format = 1
 
-const getPath = (workspace: Workspace, task: string): string => statePath(workspace, 'passed', `${task}.json`)
+function getPath(workspace: Workspace, task: string, language: Language = 'ts'): string {
+  return statePath(workspace, 'passed', language === 'ts' ? `${task}.json` : `${task}.${language}.json`)
+}
 
 /** All of the program's files go in one, so that they're replaced together. Throws a UserError on failure. */
 export function keepPassedProgram(workspace: Workspace, task: string, files: SourceFile[]): void {
-  const path = getPath(workspace, task)
+  const path = getPath(workspace, task, getLanguage(files[0]?.path ?? ''))
   readVersionedFile(path, format)
   // A pass in the background must not change what Git sees.
   const ignoreFile = statePath(workspace, 'passed', '.gitignore')
@@ -25,9 +28,9 @@ export function keepPassedProgram(workspace: Workspace, task: string, files: Sou
 }
 
 /** Returns no files if no program is kept. Throws a UserError if the copy is damaged or its format is newer. */
-export function loadPassedProgram(workspace: Workspace, task: string): SourceFile[] {
-  const path = getPath(workspace, task)
-  if (!existsSync(path)) return readSavedPass(workspace, task)
+export function loadPassedProgram(workspace: Workspace, task: string, language: Language): SourceFile[] {
+  const path = getPath(workspace, task, language)
+  if (!existsSync(path)) return language === 'ts' ? readSavedPass(workspace, task) : []
   const files = readVersionedFile(path, format)?.files
   const isSource = (file: Partial<SourceFile> | null) =>
     typeof file?.path === 'string' && typeof file.text === 'string'

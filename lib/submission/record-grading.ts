@@ -9,8 +9,8 @@ import {
 import type { UserSession } from '../course/workspace/learner.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import type { Report } from '../report/report.ts'
+import { findCredit, type GradedProgram, isPartlyChecked } from './credit.ts'
 import type { SubmissionResult } from './grade-submission.ts'
-import { findCredit, findProgressWorkspace, type GradedProgram, isPartlyChecked } from './other-languages.ts'
 import { keepPassedProgram } from './passed-programs.ts'
 import { saveRuns } from './saved-runs.ts'
 
@@ -34,12 +34,11 @@ export function recordGrading(
 
 /** A failure to keep the program must not cost the learner the pass. */
 function keepIfPassed(
-  submission: TaskSubmission,
+  { workspace }: TaskSubmission,
   { report, sources }: SubmissionResult,
   session: UserSession,
 ): void {
   if (report.verdict !== 'passed' || report.isStub || sources === undefined) return
-  const workspace = findProgressWorkspace(submission, session.cwd)
   const error = workspace && catchUserError(() => keepPassedProgram(workspace, report.task, sources))
   if (error) session.notify(error.message)
 }
@@ -68,11 +67,11 @@ export function recordProgress(
   trigger: GradingTrigger,
 ): void {
   const credit = findCredit(graded, session.cwd)
-  if (credit.kind !== 'task-file' && credit.kind !== 'other-language') return
+  if (credit.kind !== 'counts') return
   const { workspace } = credit
   const { task, verdict, stars } = report
   const attempt: GradingAttempt = { task, at: session.date(), verdict, stars, seed }
-  if (credit.kind === 'other-language') {
+  if (credit.program !== undefined) {
     attempt.program = credit.program
     attempt.isPartial = isPartlyChecked(report)
   }
@@ -82,7 +81,7 @@ export function recordProgress(
     verdict === 'passed' && !report.isStub && catchUserError(() => appendLocalPass(workspace, attempt))
   if (error) session.notify(error.message)
   if (reason === 'passes-again') return
-  if (credit.kind === 'task-file') tryRefreshTypes(workspace)
+  tryRefreshTypes(workspace)
   if (!report.isStub) appendEntry(workspace, { kind: 'attempt', ...attempt })
 }
 

@@ -5,8 +5,7 @@ import type { z } from 'zod'
 import { catchUserError } from '../common/user-error.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
-import { resolveLinks } from '../course/workspace/paths.ts'
-import { saveRun } from '../course/workspace/runs.ts'
+import { getRunKey, saveRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import { getResultKey, type Workspace } from '../course/workspace/workspace.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
@@ -77,8 +76,3 @@ export function hashTrace({ events, end }: Trace): string {
 }
 
 const hash = (text: string) => createHash('sha256').update(text).digest('hex')
-
-/** Adds a hash of the path for non-workspace files, so that their runs don't overwrite the learner's. */
-export function getRunKey(id: string, { workspace, file }: TaskSubmission): string {
-  return workspace === undefined ? `${id}.${hash(resolveLinks(file)).slice(0, 8)}` : id
-}

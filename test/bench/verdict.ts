@@ -5,7 +5,7 @@ import { defaultSeed } from '../../lib/course/track/default-seed.ts'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
-import { watchChanges } from '../../lib/course/workspace/watch.ts'
+import { startWatching, watchChanges } from '../../lib/course/workspace/watch.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { gradeSubmission } from '../../lib/submission/grade-submission.ts'
@@ -44,7 +44,10 @@ async function timeSaves(task: Task, file: string, sandbox: Sandbox): Promise<nu
     if (savedAt !== undefined) times.push(now() - savedAt)
   }
   writeFileSync(file, source)
-  for await (const _ of watchChanges(file, new AbortController().signal)) {
+  for await (const _ of watchChanges(
+    (onChange) => startWatching(file, onChange),
+    new AbortController().signal,
+  )) {
     await gradeSubmission(
       sandbox,
       { task, file },

@@ -15,7 +15,7 @@ import {
 import { loadLearner, summarizeProgress } from '../../lib/course/workspace/learner.ts'
 import { resetTask } from '../../lib/course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../lib/course/workspace/submission.ts'
-import { lastResultPath, taskFilePath } from '../../lib/course/workspace/workspace.ts'
+import { cachePath, taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { loadLastResult } from '../../lib/submission/load-runs.ts'
 import { type GradingTrigger, recordGrading } from '../../lib/submission/record-grading.ts'
@@ -144,11 +144,11 @@ it('lists a failed save until a reset, which keeps a pass', async () => {
   edit()
   grade(violatedReport)
   expect(list()).toMatchObject({ status: 'started', setback: 'failed' })
-  resetTask(workspace, task)
+  resetTask(workspace, task, 'ts', '')
   expect(list()).toMatchObject({ status: 'new', setback: undefined })
   edit()
   grade(pass)
-  resetTask(workspace, task)
+  resetTask(workspace, task, 'ts', '')
   expect(list()).toMatchObject(passed)
 })
 
@@ -159,6 +159,9 @@ it('ignores a result that 2.2.0 saved', async () => {
   expect(result?.report.verdict).toBe('passed')
   const fields = JSON.stringify({ report: result?.report }).slice(1)
   const checksum = createHash('sha256').update(fields).digest('hex')
-  writeFileSync(lastResultPath(workspace, task), `{"checksum":"${checksum}",${fields}`)
+  writeFileSync(
+    cachePath(workspace, 'runs', `${task.number}-last.json`),
+    `{"checksum":"${checksum}",${fields}`,
+  )
   expect(loadLastResult(task, workspace)).toBeUndefined()
 })

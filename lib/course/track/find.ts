@@ -1,5 +1,6 @@
 import { basename, dirname, resolve } from 'node:path'
 import { findClosestMatches } from './closest-matches.ts'
+import { getGoFolderName } from './languages.ts'
 import { allTasks, type Track } from './load.ts'
 import type { Task } from './task.ts'
 
@@ -38,6 +39,7 @@ function getNames(task: Task): string[] {
 
 /** Whether the path ends like that of the task's file in a workspace. */
 export function isPathOf(task: Task, path: string): boolean {
+  if (basename(path.replace(/[\\/]main\.go$/, '')) === getGoFolderName(task)) return true
   const stem = basename(path).replace(/\.[cm]?[jt]s$/, '')
   return stem === basename(task.folder) && basename(dirname(path)) === basename(dirname(task.folder))
 }

@@ -1,3 +1,6 @@
+import { basename } from 'node:path'
+import type { Task } from './task.ts'
+
 /** The languages that have a stub for every task. A JavaScript program counts as TypeScript. */
 export const languageNames = { ts: 'TypeScript', go: 'Go' } as const
 
@@ -7,4 +10,9 @@ export const languages = Object.keys(languageNames) as Language[]
 
 export function getLanguage(file: string): Language {
   return /\.go$/i.test(file) ? 'go' : 'ts'
+}
+
+/** Each Go program needs a folder of its own, such as `1.5-partition-healing`. */
+export function getGoFolderName({ number, folder }: Task): string {
+  return `${number}-${basename(folder).replace(/^\d+-/, '')}`
 }

@@ -2,10 +2,12 @@ import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
+import { getLanguage, type Language, languages } from '../track/languages.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { findPackageRoot } from '../track/root.ts'
-import { isOutdatedStub, readStub } from '../track/stubs.ts'
+import { isOutdatedStub, readProjectFiles, readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
+import { findProgramFile } from './current-program.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { mayBeTracked } from './git.ts'
 import { ensureFolder, findBrokenLink, isLink } from './paths.ts'
@@ -31,7 +33,19 @@ export function createWorkspace(folder: string, track: Track, source: WorkspaceS
 export function ensureWorkspace(workspace: Workspace, track: Track, { types }: WorkspaceSource): string[] {
   if (!workspace.isShared) markWorkspace(workspace)
   refreshTypes(workspace, types)
-  const missing = listFiles(workspace, track).filter(({ path }) => !existsSync(path) && !findBrokenLink(path))
+  return addMissingFiles(workspace, listFiles(workspace, track))
+}
+
+/** Adds every task's stub in `language`, and the files that they need to build. */
+export function addStubs(workspace: Workspace, track: Track, language: Language): void {
+  addMissingFiles(workspace, listStubFiles(workspace, track, language))
+  tryRefreshTypes(workspace)
+}
+
+type TemplateFile = { path: string; text(): string }
+
+function addMissingFiles(workspace: Workspace, files: TemplateFile[]): string[] {
+  const missing = files.filter(({ path }) => !existsSync(path) && !findBrokenLink(path))
   for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
   return missing.map(({ path }) => path)
 }
@@ -41,22 +55,35 @@ export function listBrokenLinks(workspace: Workspace, track: Track): string[] {
   return [...new Set(listFiles(workspace, track).flatMap(({ path }) => findBrokenLink(path) ?? []))]
 }
 
-function listFiles(workspace: Workspace, track: Track) {
+function listFiles(workspace: Workspace, track: Track): TemplateFile[] {
+  const isInUse = (language: Language) =>
+    language === 'ts' ||
+    allTasks(track).some(
+      (task) => findProgramFile(workspace, task) === taskFilePath(workspace, task, language),
+    )
   return [
-    ...Object.entries(workspace.isShared ? {} : workspaceFiles).map(([file, text]) => ({
-      path: join(workspace.folder, file),
-      text: () => text,
-    })),
+    ...toTemplateFiles(workspace, workspace.isShared ? {} : workspaceFiles),
+    ...languages.filter(isInUse).flatMap((language) => listStubFiles(workspace, track, language)),
+  ]
+}
+
+function listStubFiles(workspace: Workspace, track: Track, language: Language): TemplateFile[] {
+  return [
+    ...toTemplateFiles(workspace, readProjectFiles(language)),
     ...allTasks(track).map((task) => ({
-      path: taskFilePath(workspace, task),
-      text: () => readStub(task),
+      path: taskFilePath(workspace, task, language),
+      text: () => readStub(task, language),
     })),
   ]
 }
 
-/** Whether the task's file is an untouched stub that has changed since its release. */
+function toTemplateFiles({ folder }: Workspace, texts: Record<string, string>): TemplateFile[] {
+  return Object.entries(texts).map(([file, text]) => ({ path: join(folder, file), text: () => text }))
+}
+
+/** Whether the task's current program is an untouched stub that has changed since its release. */
 export function hasOutdatedStub(workspace: Workspace, task: Task): boolean {
-  const path = taskFilePath(workspace, task)
+  const path = findProgramFile(workspace, task)
   try {
     return lstatSync(path).isFile() && isOutdatedStub(readFileSync(path, 'utf8'), task)
   } catch (error) {
@@ -72,10 +99,10 @@ export function hasOutdatedStub(workspace: Workspace, task: Task): boolean {
 export function updateStubs(workspace: Workspace, track: Track): string[] {
   const updated: string[] = []
   for (const task of allTasks(track)) {
-    const path = taskFilePath(workspace, task)
+    const path = findProgramFile(workspace, task)
     try {
       if (!hasOutdatedStub(workspace, task) || mayBeTracked(workspace, path)) continue
-      writeFileAtomic(workspace, path, readStub(task), { durable: false })
+      writeFileAtomic(workspace, path, readStub(task, getLanguage(path)), { durable: false })
       updated.push(path)
     } catch (error) {
       // An old stub still works, so a file that we can't read or replace stays as it is.
@@ -98,12 +125,9 @@ function markWorkspace(workspace: Workspace): void {
 function refreshTypes(workspace: Workspace, source: string): void {
   writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(source, 'utf8'))
   writeDeclarations(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
-  // Every stub points to this page.
-  writeDeclarations(
-    workspace,
-    'node-api.md',
-    readCourseFile(join(findPackageRoot(), 'exercises', 'node-api.md')),
-  )
+  // Every stub points to its language's page.
+  for (const page of ['node-api.md', ...(existsSync(join(workspace.folder, 'go')) ? ['go-api.md'] : [])])
+    writeDeclarations(workspace, page, readCourseFile(join(findPackageRoot(), 'exercises', page)))
 }
 
 function writeDeclarations(workspace: Workspace, name: string, text: string): void {

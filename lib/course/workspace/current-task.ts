@@ -1,12 +1,11 @@
-import { statSync } from 'node:fs'
 import { ignoreUserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
-import { isTaskStarted } from './is-task-started.ts'
+import { findProgramFile, nameProgram, readEditTime } from './current-program.ts'
 import { type JournalEntry, syncAndReadJournal } from './journal.ts'
 import { loadLearner, summarizeProgress } from './learner.ts'
 import { getTaskProgress } from './progress.ts'
-import { taskFilePath, type Workspace } from './workspace.ts'
+import type { Workspace } from './workspace.ts'
 
 /** The task that the learner last edited, graded or took a hint for. Before any of those, it's the first task. */
 export function findCurrentTask(track: Track, workspace: Workspace | undefined): Task {
@@ -28,24 +27,21 @@ export function findUnfinishedTask(track: Track, workspace: Workspace | undefine
 function findLastActiveTask(track: Track, workspace: Workspace): Task | undefined {
   const entries = syncAndReadJournal(workspace)
   const activity = allTasks(track).flatMap((task) => {
+    const file = findProgramFile(workspace, task)
     // One unreadable file must not block the other tasks.
-    const editTime = ignoreUserError(() => readEditTime(workspace, task))
-    const isStub = editTime === undefined
-    const last = entries.findLast((entry) => isWorkOn(task, entry, isStub))
-    const times = [last && Date.parse(last.at), editTime]
-    return times.flatMap((at) => (at ? { task, at } : []))
+    const editedAt = ignoreUserError(() => readEditTime(file, task))
+    const stub = editedAt === undefined ? { name: nameProgram(workspace, task, file) } : undefined
+    const recordedAt = Date.parse(entries.findLast((entry) => isWorkOn(task, entry, stub))?.at ?? '') || 0
+    const at = Math.max(recordedAt, editedAt ?? 0)
+    return at > 0 ? [{ task, at, recordedAt }] : []
   })
-  return activity.sort((a, b) => a.at - b.at).at(-1)?.task
+  // One file can be the program of several tasks.
+  return activity.sort((a, b) => a.at - b.at || a.recordedAt - b.recordedAt).at(-1)?.task
 }
 
-/** A task's failures don't count while its file is a stub, as it is after a reset. */
-function isWorkOn(task: Task, entry: JournalEntry, isStub: boolean): boolean {
-  if (entry.kind === 'hint') return entry.task === task.number
+/** A program's failures don't count while it's a `stub`, as it is after a reset. */
+function isWorkOn(task: Task, entry: JournalEntry, stub: { name: string | undefined } | undefined): boolean {
+  if (entry.kind === 'hint' || entry.kind === 'program') return entry.task === task.number
   if (entry.kind !== 'attempt' || entry.task !== task.number) return false
-  const hasFileFailed = entry.verdict !== 'passed' && entry.program === undefined
-  return !(isStub && hasFileFailed)
-}
-
-function readEditTime(workspace: Workspace, task: Task): number | undefined {
-  return isTaskStarted(workspace, task) ? statSync(taskFilePath(workspace, task)).mtimeMs : undefined
+  return entry.verdict === 'passed' || stub === undefined || entry.program !== stub.name
 }

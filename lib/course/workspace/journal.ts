@@ -13,6 +13,7 @@ import { dirname } from 'node:path'
 import { detectEncoding } from '../../common/decode-text.ts'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import type { Rating } from '../study/practice-order.ts'
+import { type Language, languages } from '../track/languages.ts'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 import { type JournalFields, upgradeJournalEntry } from './upgrade-journal.ts'
@@ -31,6 +32,14 @@ export type JournalEntry = TaskEntry | ({ kind: 'rating'; at: string } & Rating)
 export type TaskEntry =
   | ({ kind: 'attempt' } & GradingAttempt)
   | { kind: 'hint'; task: string; at: string; level: number; id: string }
+  /** The learner made this the task's current program. `language` is set if they chose it for new tasks too. */
+  | {
+      kind: 'program'
+      task: string
+      at: string
+      program: GradingAttempt['program']
+      language?: Language | undefined
+    }
   | { kind: 'solution'; task: string; at: string }
   | { kind: 'challenge'; task: string; at: string; slug: string }
 
@@ -40,7 +49,7 @@ export type GradingAttempt = {
   verdict: string
   stars: number
   seed: number
-  /** The Go file or the `--bin` command, for display. Absent for the task's workspace file. */
+  /** A source file's path from the workspace, or a `--bin` command. Absent for the task's TypeScript file. */
   program?: string | undefined
   /** Whether grading left out some runs or checks for that program. */
   isPartial?: boolean | undefined
@@ -207,6 +216,7 @@ function endsMidLine(file: number): boolean {
 const knownKinds: Record<JournalEntry['kind'], true> = {
   attempt: true,
   hint: true,
+  program: true,
   solution: true,
   challenge: true,
   rating: true,
@@ -239,6 +249,10 @@ function parseEntry(fields: JournalFields): WithEveryField<JournalEntry> | undef
       return { kind, task, at, level, id: fields.id }
     case 'challenge':
       return typeof slug === 'string' ? { kind, task, at, slug } : undefined
+    case 'program': {
+      const language = languages.find((name) => name === fields.language)
+      return { kind, task, at, program: typeof program === 'string' ? program : undefined, language }
+    }
     case 'solution':
       return { kind, task, at }
     default:

@@ -1,18 +1,19 @@
 import { existsSync } from 'node:fs'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
+import { findProgramFile, locateProgram, nameProgram, readEditTime } from './current-program.ts'
 import { locateWorkspace } from './find.ts'
-import { isTaskStarted } from './is-task-started.ts'
 import {
   countEarnedStars,
   getTaskProgress,
   type Progress,
   readProgress,
+  type Setback,
   type TaskProgress,
   toSetback,
 } from './progress.ts'
-import { readRun } from './runs.ts'
-import { getResultKey, lastResultPath, taskFilePath, type Workspace } from './workspace.ts'
+import { getRunKey, readRun, readRunTime } from './runs.ts'
+import { getResultKey, type Workspace } from './workspace.ts'
 
 /** The parts of the running process that the CLI passes to lower layers. */
 export type UserSession = {
@@ -56,32 +57,50 @@ export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
 
 export function summarizeProgress(learner: Learner | undefined, task: Task) {
   const recorded = getTaskProgress(learner?.progress, task)
-  // One unreadable file must not block the other tasks.
-  const reconciled = learner && ignoreUserError(() => reconcileWithFile(recorded, learner.workspace, task))
-  const { status, setback } = reconciled ?? recorded
+  const { status, setback } = learner
+    ? findStanding(learner, task)
+    : { status: recorded.status, setback: undefined }
   const { isPartial, challenges } = recorded
   return { status, setback, isPartial, challenges, stars: countEarnedStars(learner?.progress, task) }
 }
 
+/** The program that was graded last, if that was a `--bin` command. A source file that is gone counts too. */
+export function findLastCommand({ workspace, progress }: Learner, task: Task): string | undefined {
+  const name = getTaskProgress(progress, task).lastProgram
+  return name !== undefined && locateProgram(workspace, task, name) === undefined ? name : undefined
+}
+
+type Standing = { status: TaskProgress['status']; setback?: Setback | undefined }
+
 /**
- * The journal records neither a reset nor a save that fails. So a failure is dropped while the file is a stub, and an
+ * A task shows the setback of the program that the learner is working on, but another program's pass outranks it. The
+ * journal records neither a reset nor a save that fails. So a failure is dropped while the file is a stub, and an
  * unfinished task shows its saved result. Other tasks' files aren't read, to keep `list` fast.
  */
-function reconcileWithFile(recorded: TaskProgress, workspace: Workspace, task: Task): TaskProgress {
-  const { status, setback, failedWith } = recorded
-  const hasFileFailed = setback !== undefined && failedWith === undefined
-  const mayHaveFailedSave = status !== 'passed' && existsSync(lastResultPath(workspace, task))
-  if (hasFileFailed && existsSync(taskFilePath(workspace, task)) && !isTaskStarted(workspace, task))
-    return { ...recorded, status: status === 'passed' ? 'passed' : 'new', setback: undefined }
-  if (mayHaveFailedSave && isTaskStarted(workspace, task))
-    return { ...recorded, status: 'started', setback: readSavedSetback(workspace, task) ?? setback }
-  return recorded
+function findStanding(learner: Learner, task: Task): Standing {
+  const { workspace } = learner
+  const { status, programs } = getTaskProgress(learner.progress, task)
+  const file = findProgramFile(workspace, task)
+  const command = findLastCommand(learner, task)
+  const own = programs.get(command ?? nameProgram(workspace, task, file))
+  const setback = status === 'passed' && !own?.hasPassed ? undefined : own?.setback
+  const reconcile = (): Standing | undefined => {
+    const isStarted = () => readEditTime(file, task) !== undefined
+    if (setback && command === undefined && existsSync(file) && !isStarted())
+      return { status: status === 'passed' ? 'passed' : 'new' }
+    const key = getRunKey(getResultKey(task.number), { task, file, workspace })
+    if (status !== 'passed' && readRunTime(workspace, key) !== undefined && isStarted())
+      return { status: 'started', setback: readSavedSetback(workspace, key) ?? setback }
+    return undefined
+  }
+  // One unreadable file must not block the other tasks.
+  return ignoreUserError(reconcile) ?? { status, setback }
 }
 
 /** Skips the result's schema, because zod is slow to load. */
-function readSavedSetback(workspace: Workspace, task: Task) {
+function readSavedSetback(workspace: Workspace, key: string): Setback | undefined {
   type Result = { report?: { verdict: string; isStub?: boolean } } | undefined
-  const report = (readRun(workspace, getResultKey(task.number)) as Result)?.report
+  const report = (readRun(workspace, key) as Result)?.report
   return report && !report.isStub ? toSetback(report.verdict) : undefined
 }
 

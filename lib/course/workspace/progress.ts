@@ -1,7 +1,7 @@
 import type { PracticeHistory } from '../study/practice-order.ts'
 import type { Task } from '../track/task.ts'
 import { countTaskStars } from '../track/task-sections.ts'
-import { type JournalEntry, syncAndReadJournal, type TaskEntry } from './journal.ts'
+import { type GradingAttempt, type JournalEntry, syncAndReadJournal, type TaskEntry } from './journal.ts'
 import type { Workspace } from './workspace.ts'
 
 /** By task number. Omits tasks with no activity. */
@@ -15,17 +15,16 @@ export function toSetback(verdict: string): Setback | undefined {
   return verdict === 'inconclusive' ? 'inconclusive' : 'failed'
 }
 
+/** `setback` is set if the program's latest attempt didn't pass. An earlier pass still counts. */
+type ProgramProgress = { hasPassed: boolean; setback: Setback | undefined }
+
 export type TaskProgress = {
   status: 'new' | 'started' | 'passed'
-  /** Set if the latest attempt didn't pass. An earlier pass still counts. */
-  setback?: Setback | undefined
-  /** The Go file or `--bin` command that had the latest setback. Absent for the task's workspace file. */
-  failedWith?: string | undefined
-  /** Set once the task's workspace file has passed. */
-  hasFilePassed?: true
-  /** A Go file or `--bin` command that has passed. */
-  passedWith?: string
-  /** Whether the task is passed, but every pass was only partly checked. */
+  /** By the journal's name for each program that was graded. */
+  programs: ReadonlyMap<GradingAttempt['program'], ProgramProgress>
+  /** The name of the program that was graded or chosen last. */
+  lastProgram?: GradingAttempt['program']
+  /** Whether the task's best pass was only partly checked. */
   isPartial?: boolean
   /** Stars earned by the best passing attempt, or 0. */
   stars: number
@@ -59,7 +58,7 @@ export function countEarnedStars(progress: Progress | undefined, task: Task): nu
   return stars === 0 ? 0 : Math.min(stars, countTaskStars(task))
 }
 
-const notStarted: TaskProgress = { status: 'new', stars: 0, attempts: 0, hintsSeen: [] }
+const notStarted: TaskProgress = { status: 'new', programs: new Map(), stars: 0, attempts: 0, hintsSeen: [] }
 
 export function computeProgress(entries: readonly JournalEntry[]): Progress {
   const progress = new Map<string, TaskProgress>()
@@ -70,22 +69,9 @@ export function computeProgress(entries: readonly JournalEntry[]): Progress {
 }
 
 function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
-  const status = before.status === 'passed' ? 'passed' : 'started'
   switch (entry.kind) {
-    case 'attempt': {
-      const attempts = before.attempts + 1
-      const setback = toSetback(entry.verdict)
-      if (setback) return { ...before, status, setback, failedWith: entry.program, attempts }
-      return {
-        ...before,
-        status: 'passed',
-        setback: undefined,
-        ...(entry.program === undefined ? { hasFilePassed: true } : { passedWith: entry.program }),
-        isPartial: entry.isPartial === true && before.isPartial !== false,
-        attempts,
-        stars: Math.max(before.stars, entry.stars),
-      }
-    }
+    case 'attempt':
+      return applyAttempt(before, entry)
     case 'hint':
       return { ...before, hintsSeen: [...new Set([...before.hintsSeen, entry.id])] }
     case 'challenge':
@@ -93,7 +79,22 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
         ...before,
         challenges: [...new Set([...(before.challenges ?? []), entry.slug])],
       }
+    case 'program':
+      return { ...before, lastProgram: entry.program }
     case 'solution':
       return before
   }
+}
+
+function applyAttempt(
+  before: TaskProgress,
+  { program, verdict, stars, isPartial = false }: GradingAttempt,
+): TaskProgress {
+  const setback = toSetback(verdict)
+  const programs = new Map(before.programs)
+  programs.set(program, { setback, hasPassed: !setback || before.programs.get(program)?.hasPassed === true })
+  const after = { ...before, programs, lastProgram: program, attempts: before.attempts + 1 }
+  if (setback) return { ...after, status: before.status === 'passed' ? 'passed' : 'started' }
+  const isBest = before.status !== 'passed' || stars > before.stars || (stars === before.stars && !isPartial)
+  return isBest ? { ...after, status: 'passed', stars, isPartial } : after
 }

@@ -1,34 +1,58 @@
 import { isUtf8 } from 'node:buffer'
-import { constants, copyFileSync, readFileSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
+import { getLanguage, type Language } from '../track/languages.ts'
+import { loadTrack } from '../track/load.ts'
 import { readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
+import { addStubs } from './create.ts'
+import { chooseProgram, findProgramFile, isTaskStarted, readEditTime } from './current-program.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { getImportBase, rebaseImports } from './import-paths.ts'
-import { isTaskStarted } from './is-task-started.ts'
 import { resolveLinks } from './paths.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/** Replaces a task's file with `text`. First saves any edits to `<file>.backup-<n>`. Doesn't affect progress. */
+/** The files to write in place of a stub. `files` are the rest of a Go package, by their names. */
+type Replacement = { text: string; files?: { path: string; text: string }[] }
+
+/**
+ * Replaces the task's own file in `language`, and makes that its current program. First saves any edits to
+ * `<file>.backup-<n>`. Doesn't affect progress, or a program that's kept elsewhere, which other tasks may use too.
+ */
 export function resetTask(
   workspace: Workspace,
   task: Task,
-  text = readStub(task),
-): { file: string; backup?: string } {
-  const file = taskFilePath(workspace, task)
-  const backup = isTaskStarted(workspace, task) ? withDiskErrors(file, () => backUpFile(file)) : undefined
-  writeFileAtomic(workspace, file, text, { durable: true })
-  return backup === undefined ? { file } : { file, backup }
+  language: Language,
+  at: string,
+  { text, files = [] }: Replacement = { text: readStub(task, language) },
+): { file: string; backups: string[] } {
+  const file = taskFilePath(workspace, task, language)
+  const isCurrent = findProgramFile(workspace, task) === file
+  const others = files.map((other) => ({ path: join(dirname(file), other.path), text: other.text }))
+  const edited = [
+    ...(readEditTime(file, task) === undefined ? [] : [file]),
+    ...others.map(({ path }) => path).filter((path) => existsSync(path)),
+  ]
+  const backups = edited.map((path) => withDiskErrors(path, () => backUpFile(path)))
+  if (!isCurrent) addStubs(workspace, loadTrack(), language)
+  for (const written of [...others, { path: file, text }])
+    writeFileAtomic(workspace, written.path, written.text, { durable: true })
+  // A stub has no time of an edit, so another program could take its place.
+  if (findProgramFile(workspace, task) !== file) chooseProgram(workspace, task, file, at)
+  return { file, backups }
 }
 
-/** While `task` is untouched, returns the task that its lesson starts from, if the learner has started that one. */
+/** While `task` is untouched, returns the task that its lesson starts from, if the learner has started that one in the same language. */
 export function findStartingPoint(workspace: Workspace, task: Task, tasks: Task[]): Task | undefined {
   // This is only a suggestion, so an unreadable file must not keep the learner from reading the task.
   return ignoreUserError(() => {
-    if (isTaskStarted(workspace, task)) return undefined
-    return tasks.find((other) => other.number === task.startsFrom && isTaskStarted(workspace, other))
+    const from = tasks.find((other) => other.number === task.startsFrom)
+    if (from === undefined || isTaskStarted(workspace, task) || !isTaskStarted(workspace, from))
+      return undefined
+    const language = getLanguage(findProgramFile(workspace, task))
+    return findProgramFile(workspace, from) === taskFilePath(workspace, from, language) ? from : undefined
   })
 }
 

@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto'
-import { readdirSync, rmSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { ignoreUserError } from '../../common/user-error.ts'
+import type { Task } from '../track/task.ts'
+import { findTaskFileLanguage } from './current-program.ts'
 import { withDiskErrors } from './disk-error.ts'
-import { isFolder } from './paths.ts'
+import { isFolder, resolveLinks } from './paths.ts'
 import { upgradeRun } from './upgrade-run.ts'
 import { readVersionedFile } from './versioned-file.ts'
 import { cachePath, type Workspace } from './workspace.ts'
@@ -45,6 +47,24 @@ export function readRun(workspace: Workspace, id: string): unknown {
     if (error instanceof RangeError) return undefined
     throw error
   }
+}
+
+/** When the run was saved, or undefined if it isn't. */
+export function readRunTime(workspace: Workspace, id: string): number | undefined {
+  const path = getRunPath(workspace, id)
+  return path !== undefined && existsSync(path)
+    ? statSync(path, { throwIfNoEntry: false })?.mtimeMs
+    : undefined
+}
+
+/** The ID under which a program's run is saved, so that a task's programs don't overwrite each other's. */
+export function getRunKey(
+  id: string,
+  { task, file, workspace }: { task: Task; file: string; workspace?: Workspace },
+): string {
+  const language = workspace && findTaskFileLanguage(workspace, task, file)
+  if (language === 'ts') return id
+  return `${id}.${language ?? createHash('sha256').update(resolveLinks(file)).digest('hex').slice(0, 8)}`
 }
 
 export function listRunIds(workspace: Workspace): string[] {

@@ -1,17 +1,20 @@
-import { dirname, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
+import { getLanguage } from '../track/languages.ts'
+import { findPackageRoot } from '../track/root.ts'
 import type { Task } from '../track/task.ts'
+import { findProgramFile, findTaskFileLanguage, listProgramFiles } from './current-program.ts'
 import { findWorkspace, locateWorkspace } from './find.ts'
 import type { UserSession } from './learner.ts'
 import { noWorkspaceMessage } from './learner.ts'
-import { isFolder, listAncestors, resolveLinks } from './paths.ts'
+import { isFolder, isInside, resolveLinks } from './paths.ts'
 import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
-import { assertWorkspaceExists, taskFilePath, type Workspace } from './workspace.ts'
+import { assertWorkspaceExists, type Workspace } from './workspace.ts'
 
-/** `workspace` is set only for the task's own workspace file. */
+/** `workspace` is set if the program's results count as the learner's progress there. */
 export type TaskSubmission = { task: Task; file: string; workspace?: Workspace }
 
-/** Resolves --file, defaulting to the task's workspace file. Throws a UserError if the file can't be graded. */
+/** Resolves --file, defaulting to the task's current program. Throws a UserError if the file can't be graded. */
 export function resolveSubmission(
   task: Task,
   fileArg: string | undefined,
@@ -25,22 +28,28 @@ export function resolveSubmission(
   }
   const file = resolveTaskFile(task, resolveGoMainFile(resolve(cwd, fileArg)))
   checkProgramFile(file)
-  const workspace = findWorkspace(dirname(file))
-  const isWorkspaceFile =
-    workspace !== undefined && resolveLinks(file) === resolveLinks(taskFilePath(workspace, task))
-  return { task, file, ...(isWorkspaceFile && { workspace }) }
+  const workspace = findWorkspace(dirname(file)) ?? locateWorkspace(cwd)
+  if (workspace === undefined) return { task, file }
+  // A script counts only in the task's file. Others may be experiments, or copies of our programs.
+  const counts = getLanguage(file) === 'ts' ? findTaskFileLanguage(workspace, task, file) : !isShipped(file)
+  return { task, file, ...(counts && { workspace }) }
 }
 
-/** If `path` is a folder that contains the task's workspace file, returns that file. Otherwise returns `path`. */
+/** Whether a path is among our own solutions. */
+export function isShipped(path: string): boolean {
+  return isInside(resolveLinks(path), resolveLinks(join(findPackageRoot(), 'solutions')))
+}
+
+/** If `path` is a folder that contains one of the task's programs, returns that file. Otherwise returns `path`. */
 function resolveTaskFile(task: Task, path: string): string {
   const workspace = isFolder(path) ? locateWorkspace(path) : undefined
-  const file = workspace && taskFilePath(workspace, task)
-  return file && listAncestors(file).includes(path) ? file : path
+  const files = workspace ? [findProgramFile(workspace, task), ...listProgramFiles(workspace, task)] : []
+  return files.find((file) => isInside(file, path)) ?? path
 }
 
 export function getWorkspaceSubmission(task: Task, workspace: Workspace): TaskSubmission {
   assertWorkspaceExists(workspace)
-  const file = taskFilePath(workspace, task)
+  const file = findProgramFile(workspace, task)
   checkProgramFile(file, `Restore the stub with \`npx workbench reset ${task.number}\`.`)
   return { task, file, workspace }
 }

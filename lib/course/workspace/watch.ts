@@ -1,5 +1,11 @@
 import { statSync } from 'node:fs'
+import { ignoreUserError } from '../../common/user-error.ts'
+import { getLanguage } from '../track/languages.ts'
+import type { Task } from '../track/task.ts'
+import { findProgramFile, isTaskStarted, listProgramFiles } from './current-program.ts'
+import { journalPath } from './journal.ts'
 import { listProgramSources } from './program-sources.ts'
+import type { Workspace } from './workspace.ts'
 
 /*
  * We always poll. A program has only a few files, so polling is cheap. File events, in contrast, stop when a folder is
@@ -13,14 +19,56 @@ const slowPollMs = 400
  * function that stops watching. While `isUrgent` is false, it polls slowly enough to watch a whole workspace.
  */
 export function startWatching(file: string, onChange: () => void, isUrgent = () => true): () => void {
-  let sources = listProgramSources(file)
+  // Only an edit can add an import, but a Go package includes any new file in its folder.
+  return pollFiles(() => listProgramSources(file), getLanguage(file) === 'go', onChange, isUrgent)
+}
+
+/** Like `startWatching`, for whichever program is the task's current one. Editing another program also counts as a change. */
+export function watchTask(
+  workspace: Workspace,
+  task: Task,
+  onChange: () => void,
+  isUrgent = () => true,
+): () => void {
+  let file = findProgramFile(workspace, task)
+  let stopProgram = startWatching(file, onChange, isUrgent)
+  /** Returns whether another program has become the current one. */
+  function follow(): boolean {
+    const previous = file
+    file = findProgramFile(workspace, task)
+    if (file === previous) return false
+    stopProgram()
+    stopProgram = startWatching(file, onChange, isUrgent)
+    return true
+  }
+  let files = listProgramFiles(workspace, task)
+  function handleJournalChange(): void {
+    files = listProgramFiles(workspace, task)
+    follow()
+  }
+  const stopJournal = pollFiles(() => [journalPath(workspace)], false, handleJournalChange, isUrgent)
+  // Choosing a language writes every task's stub, which isn't an edit.
+  const handleEdit = () => follow() && ignoreUserError(() => isTaskStarted(workspace, task)) && onChange()
+  const stopOthers = pollFiles(() => files, true, handleEdit, isUrgent)
+  return () => {
+    for (const stop of [stopProgram, stopJournal, stopOthers]) stop()
+  }
+}
+
+/** `listPaths` is called again after each change or, if `isListVolatile`, before each poll. */
+function pollFiles(
+  listPaths: () => string[],
+  isListVolatile: boolean,
+  onChange: () => void,
+  isUrgent: () => boolean,
+): () => void {
+  let sources = listPaths()
   const takeSnapshot = () => sources.map(getFingerprint).join('')
   let snapshot = takeSnapshot()
   let isPending = false
   let timer = setTimeout(poll, pollMs)
   function poll(): void {
-    // Only an edit can add an import, but a Go package includes any new file in its folder.
-    if (isPending || file.endsWith('.go')) sources = listProgramSources(file)
+    if (isPending || isListVolatile) sources = listPaths()
     const previous = snapshot
     snapshot = takeSnapshot()
     // Editors often save in several writes, so wait until the files stay the same for one interval.
@@ -46,11 +94,14 @@ function getFingerprint(path: string): string {
  * Yields at once, then after each change, until `signal` aborts. Changes made while the consumer is busy are coalesced.
  * Each signal that it yields aborts at the next change.
  */
-export async function* watchChanges(file: string, signal: AbortSignal): AsyncGenerator<AbortSignal> {
+export async function* watchChanges(
+  watch: (onChange: () => void) => () => void,
+  signal: AbortSignal,
+): AsyncGenerator<AbortSignal> {
   let change = new AbortController()
   change.abort()
   let wake = () => {}
-  const stop = startWatching(file, () => {
+  const stop = watch(() => {
     change.abort()
     wake()
   })

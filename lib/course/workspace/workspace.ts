@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
-import type { Language } from '../track/languages.ts'
+import { getGoFolderName, type Language } from '../track/languages.ts'
 import type { Task } from '../track/task.ts'
 
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */
@@ -18,14 +18,8 @@ export const defaultWorkspaceName = 'gossip-workspace'
 
 /** The absolute path of the learner's file for a task, which may not exist. */
 export function taskFilePath(workspace: Workspace, task: Task, language: Language = 'ts'): string {
-  // Each Go program needs a folder of its own. They share a module, so that they can import the learner's packages.
-  if (language === 'go')
-    return join(
-      workspace.folder,
-      'go',
-      `${task.number}-${basename(task.folder).replace(/^\d+-/, '')}`,
-      'main.go',
-    )
+  // Go programs share a module, so that they can import the learner's own packages.
+  if (language === 'go') return join(workspace.folder, 'go', getGoFolderName(task), 'main.go')
   return join(workspace.folder, basename(dirname(task.folder)), `${basename(task.folder)}.ts`)
 }
 
@@ -40,10 +34,6 @@ export function cachePath(workspace: Workspace, cache: 'runs' | 'tmp', ...parts:
 
 /** The ID of the saved run that holds a task's latest report. */
 export const getResultKey = (task: string) => `${task}-last`
-
-export function lastResultPath(workspace: Workspace, task: Task): string {
-  return cachePath(workspace, 'runs', `${getResultKey(task.number)}.json`)
-}
 
 /** A folder that has this file is a workspace. */
 export function markerPath(workspace: Workspace): string {

@@ -50,8 +50,9 @@ export async function compareOwnPrograms(
   /** A job resolves to a function that adds its row, so that the rows stay in task order. */
   const jobs: (() => Promise<() => void>)[] = []
   for (const task of allTasks(loadTrack())) {
-    const file = passed.get(task.number)
-    if (file === undefined) continue
+    const program = passed.get(task.number)
+    if (program === undefined) continue
+    const file = typeof program === 'string' ? program : program.file
     const grader = await loadGrader(findPackageRoot(), task)
     const { contract } = grader
     const addJob = <Figures>(rows: OwnProgramRow<Figures>[], measure: Measure<Figures>) =>

@@ -2,9 +2,8 @@ import { UserError } from '../../common/user-error.ts'
 import type { Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { starsFile } from '../../course/track/solutions.ts'
-import { isTaskStarted } from '../../course/workspace/is-task-started.ts'
+import { findProgramFile, isTaskStarted } from '../../course/workspace/current-program.ts'
 import type { Learner } from '../../course/workspace/learner.ts'
-import { taskFilePath } from '../../course/workspace/workspace.ts'
 import type { DemoStore, LwwDemo } from './demo.ts'
 
 export const versionVectorTask = '4.4'
@@ -28,7 +27,7 @@ export function getLearnerStores(
   const findStore = (name: string, protocol: DemoStore['protocol']): DemoStore | undefined => {
     const task = requireTask(track, name, '')
     return isTaskStarted(workspace, task)
-      ? { file: taskFilePath(workspace, task), protocol, isSubmission: true }
+      ? { file: findProgramFile(workspace, task), protocol, isSubmission: true }
       : undefined
   }
   const vectorStore = findStore(versionVectorTask, 'versions')

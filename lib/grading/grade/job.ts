@@ -1,3 +1,4 @@
+import { getLanguage } from '../../course/track/languages.ts'
 import type { Amount } from '../../course/track/limits.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
@@ -73,8 +74,14 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
     name,
     required: !isStar,
   }))
-  onEvent({ kind: 'planned', checks, runs: planned.length, ...(options.isStub && { isStub: true }) })
+  const announcePlan = () =>
+    onEvent({ kind: 'planned', checks, runs: planned.length, ...(options.isStub && { isStub: true }) })
+  announcePlan()
+  // A script builds at once, but a first Go build compiles the standard library too.
+  const isSlowBuild = options.bundled === undefined && getLanguage(options.file) === 'go'
+  if (isSlowBuild) onEvent({ kind: 'stage', stage: 'building' })
   const bundled = options.bundled ?? (await build(options.file))
+  if (isSlowBuild) announcePlan()
   const execution = options.execution ?? selectExecution(bundled)
   const isRepeatedShape = ({ scenario, plan }: PlannedRun) =>
     plan.shape !== undefined &&

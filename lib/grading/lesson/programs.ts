@@ -4,6 +4,7 @@ import { HarnessFailure } from '../../common/harness-failure.ts'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
+import { findProgramFile, locateProgram, nameProgram } from '../../course/workspace/current-program.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { Run } from '../../rules/checks/run.ts'
@@ -22,9 +23,17 @@ export function listPassedPrograms(workspace: Workspace | undefined): PassedProg
     const progress = readProgress(workspace)
     const passed = allTasks(loadTrack()).filter((task) => getTaskProgress(progress, task).status === 'passed')
     return new Map(
-      passed.map((task) => {
-        const { hasFilePassed, passedWith = '' } = getTaskProgress(progress, task)
-        return [task.number, hasFilePassed ? taskFilePath(workspace, task) : { passedWith }]
+      passed.map((task): [string, NonNullable<ReturnType<PassedPrograms['get']>>] => {
+        const { programs } = getTaskProgress(progress, task)
+        const names = [...programs].flatMap(([name, { hasPassed }]) => (hasPassed ? [name] : []))
+        const current = nameProgram(workspace, task, findProgramFile(workspace, task))
+        const passedWith = names.includes(current)
+          ? current
+          : names.includes(undefined)
+            ? undefined
+            : names.at(-1)
+        if (passedWith === undefined) return [task.number, taskFilePath(workspace, task)]
+        return [task.number, { passedWith, file: locateProgram(workspace, task, passedWith) }]
       }),
     )
   } catch (error) {

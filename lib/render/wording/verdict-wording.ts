@@ -59,6 +59,7 @@ export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget, 
 }
 
 export const stageLabels: Record<GradingStage, string> = {
+  building: 'building',
   'checking-races': 'checking for data races',
   debriefing: 'preparing the debrief',
 }

@@ -147,5 +147,5 @@ export type Debrief = {
   next?: { number: string; title: string } | undefined
 }
 
-/** The tasks that the learner has passed, by number: with the workspace file, or only in another language. */
-export type PassedPrograms = ReadonlyMap<string, string | { passedWith: string }>
+/** The tasks that the learner has passed, by number: with the TypeScript file, or with another program, which may be a `file`. */
+export type PassedPrograms = ReadonlyMap<string, string | { passedWith: string; file: string | undefined }>

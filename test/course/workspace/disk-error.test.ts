@@ -35,13 +35,13 @@ describe('file system errors become UserErrors', () => {
   it('when the learner’s file is a folder', ({ workspace, firstTask }) => {
     rmSync(taskFilePath(workspace, firstTask))
     mkdirSync(taskFilePath(workspace, firstTask))
-    expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('not-a-file')
+    expect(catchUserError(() => resetTask(workspace, firstTask, 'ts', '')).code).toBe('not-a-file')
   })
 
   it.skipIf(isWindows)("when the learner's file is a pipe with no writer", ({ workspace, firstTask }) => {
     rmSync(taskFilePath(workspace, firstTask))
     execFileSync('mkfifo', [taskFilePath(workspace, firstTask)])
-    expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('not-a-file')
+    expect(catchUserError(() => resetTask(workspace, firstTask, 'ts', '')).code).toBe('not-a-file')
   })
 
   it('when the workspace was moved, without recreating it', ({ workspace, firstTask }) => {
@@ -49,7 +49,7 @@ describe('file system errors become UserErrors', () => {
     expect(catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt })).code).toBe(
       'workspace-gone',
     )
-    expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('workspace-gone')
+    expect(catchUserError(() => resetTask(workspace, firstTask, 'ts', '')).code).toBe('workspace-gone')
     expect(catchUserError(() => getWorkspaceSubmission(firstTask, workspace)).code).toBe('workspace-gone')
     expect(existsSync(workspace.folder)).toBe(false)
   })

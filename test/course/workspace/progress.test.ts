@@ -16,6 +16,7 @@ describe('task progress', () => {
   it('starts as new', () => {
     expect(progressAfter()).toEqual({
       status: 'new',
+      programs: new Map(),
       stars: 0,
       attempts: 0,
       hintsSeen: [],
@@ -37,15 +38,23 @@ describe('task progress', () => {
     [['violated', 'passed'], 'passed', undefined],
   ])('remembers how the last of %j ended', (verdicts, status, setback) => {
     const progress = progressAfter(...verdicts.map((verdict) => attempt('1', verdict)), hint(1))
-    expect([progress.status, progress.setback]).toEqual([status, setback])
+    expect([progress.status, progress.programs.get(undefined)?.setback]).toEqual([status, setback])
   })
 
   it('is partly checked only without a full pass, in either order', () => {
     const full = attempt('1', 'passed')
     const partial = { ...full, program: 'main.go', isPartial: true }
     expect(progressAfter(partial, attempt('2', 'violated')).isPartial).toBe(true)
-    expect(progressAfter(full, partial)).toMatchObject({ isPartial: false, hasFilePassed: true })
-    expect(progressAfter(partial, full)).toEqual(progressAfter(full, partial))
+    expect(progressAfter(full, partial)).toMatchObject({ isPartial: false })
+    expect(progressAfter(partial, full)).toMatchObject({ isPartial: false })
+  })
+
+  it('keeps the label of a star that only a partly checked pass earned, in either order', () => {
+    const full = attempt('1', 'passed')
+    const partial = { ...attempt('2', 'passed', 1), program: 'main.go', isPartial: true }
+    expect(progressAfter(full, partial)).toMatchObject({ stars: 1, isPartial: true })
+    expect(progressAfter(partial, full)).toMatchObject({ stars: 1, isPartial: true })
+    expect(progressAfter(partial, attempt('3', 'passed', 1))).toMatchObject({ stars: 1, isPartial: false })
   })
 
   it('counts no more stars than the task has now', () => {

@@ -204,7 +204,7 @@ function renderSection<Figures>(
 }
 
 const problemTexts: Record<OwnProgramProblem, string> = {
-  'other-language': "this comparison doesn't run Go or --bin programs",
+  'other-language': "this comparison doesn't run --bin programs",
   missing: 'the file is missing',
   'build-error': 'the program no longer builds',
   unfinished: 'the program crashed or hit a limit in a run without faults',
