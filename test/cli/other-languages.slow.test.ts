@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { appendEntry, readAttempts } from '../../lib/course/workspace/journal.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
-import { findCredit } from '../../lib/submission/other-languages.ts'
+import { findCredit } from '../../lib/submission/credit.ts'
 import { task } from '../support/first-task.ts'
 import { runJson, runWorkbench } from './in-process.ts'
 import {

@@ -8,7 +8,7 @@ export const maxNodes = 1_000_000_000
 export const all = { flags: '--all', help: 'include everything' } as const
 export const file = {
   flags: '--file <program>',
-  help: 'use this .ts, .js or .go file instead of the workspace file',
+  help: "use this .ts, .js or .go file instead of the task's program",
 } as const
 export const json = { flags: '--json', help: 'print JSON' } as const
 export const logs = { flags: '--logs', help: "print your program's console output" } as const

@@ -2,9 +2,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { ignoreUserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
+import { findProgramFile, nameProgram } from '../../course/workspace/current-program.ts'
 import { readAttempts } from '../../course/workspace/journal.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
-import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
+import type { Workspace } from '../../course/workspace/workspace.ts'
 import { prepareChallenge, requireChallenge } from '../../playground/challenges/prepare.ts'
 import { createChallengePlan } from '../../playground/challenges/rules.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
@@ -53,8 +54,9 @@ export async function loadChallenge(
 
 /** A program that doesn't pass would break without any help. */
 function findPassedProgram(task: Task, workspace: Workspace): string | undefined {
-  const latest = readAttempts(workspace, task.number).findLast(({ program }) => program === undefined)
-  const file = taskFilePath(workspace, task)
+  const file = findProgramFile(workspace, task)
+  const name = nameProgram(workspace, task, file)
+  const latest = readAttempts(workspace, task.number).findLast(({ program }) => program === name)
   // A save that fails isn't an attempt, but it does replace the saved result.
   const verdict = ignoreUserError(() => loadLastResult(task, workspace))?.report.verdict
   if (verdict !== undefined && verdict !== 'passed') return undefined

@@ -7,12 +7,13 @@ import { findPackageRoot } from '../../course/track/root.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
+import { findProgramFile } from '../../course/workspace/current-program.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { appendEntry } from '../../course/workspace/journal.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
-import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
+import type { Workspace } from '../../course/workspace/workspace.ts'
 import { recordAttack } from '../../playground/challenges/explain-attack.ts'
 import { saveAttack } from '../../playground/challenges/saved-attacks.ts'
 import { createSimulator } from '../../playground/challenges/search.ts'
@@ -64,7 +65,7 @@ export function createPlaygroundServices(
 ): PlaygroundServices {
   return {
     async load(task, run) {
-      const file = taskFilePath(workspace, task)
+      const file = findProgramFile(workspace, task)
       // `getWorkspaceSubmission` would report the absolute path.
       if (existsSync(workspace.folder) && !existsSync(file))
         throw new UserError(
@@ -102,7 +103,7 @@ export function createPlaygroundServices(
       writeGeneratedFile(path, text, text)
       if (isReference) return { file: name, command: `npx workbench play ${quoteForShell(name)} --reference` }
       const option =
-        file === taskFilePath(workspace, task) ? '' : ` --file ${quoteForShell(formatPath(file, cwd))}`
+        file === findProgramFile(workspace, task) ? '' : ` --file ${quoteForShell(formatPath(file, cwd))}`
       return { file: name, command: `npx workbench replay ${quoteForShell(name)}${option}` }
     },
   }

@@ -12,16 +12,17 @@ import { readDesigns } from '../../course/track/solutions.ts'
 import { listStubVersions } from '../../course/track/stubs.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
+import { chooseLanguage } from '../../course/workspace/choose-language.ts'
 import { hasOutdatedStub } from '../../course/workspace/create.ts'
+import { findProgramFile, findTaskLanguage, isTaskStarted } from '../../course/workspace/current-program.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../../course/workspace/editor.ts'
-import { isTaskStarted } from '../../course/workspace/is-task-started.ts'
 import { appendEntry, journalPath } from '../../course/workspace/journal.ts'
 import { summarizeProgress } from '../../course/workspace/learner.ts'
 import { getTaskProgress, readPracticeHistory, readProgress } from '../../course/workspace/progress.ts'
 import { findStartingPoint, resetTask } from '../../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
-import { startWatching } from '../../course/workspace/watch.ts'
-import { assertWorkspaceExists, taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
+import { startWatching, watchTask } from '../../course/workspace/watch.ts'
+import { assertWorkspaceExists, type Workspace } from '../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../demos/compare/load.ts'
 import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
 import { runGossip } from '../../demos/fanout/gossip-run.ts'
@@ -67,7 +68,7 @@ export function createServices(
       const { attempts, hintsSeen } = getTaskProgress(progress, task)
       return { ...summarizeProgress({ workspace, progress }, task), attempts, hints: hintsSeen }
     },
-    readTask: readTaskSections,
+    readTask: (task) => readTaskSections(task, findTaskLanguage(workspace, task)),
     runProblem: async (task) => {
       const runner = getSandbox()
       return (await import('../programs/load-problem.ts')).loadProblem(task, workspace, runner)
@@ -83,8 +84,9 @@ export function createServices(
       const runner = getSandbox().reserve(signal, { isUrgent: true })
       return (await import('../../demos/table-run.ts')).measureEarlierDesign(task, seed, runner)
     },
-    readHints: readTaskHints,
-    getFile: (task) => taskFilePath(workspace, task),
+    readHints: (task) => readTaskHints(task, findTaskLanguage(workspace, task)),
+    getFile: (task) => findProgramFile(workspace, task),
+    chooseLanguage: (task, language) => void chooseLanguage(workspace, task, language, date()),
     isStarted: (task) => isTaskStarted(workspace, task),
     findStartingPoint: (task) => findStartingPoint(workspace, task, allTasks(track)),
     hasOutdatedStub: (task) => hasOutdatedStub(workspace, task),
@@ -98,7 +100,7 @@ export function createServices(
     watchRecord: (onChange) => startWatching(journalPath(workspace), onChange, () => false),
     revealSolution(task) {
       const solution = {
-        own: readFileSync(taskFilePath(workspace, task), 'utf8'),
+        own: readFileSync(findProgramFile(workspace, task), 'utf8'),
         designs: readDesigns(task),
       }
       appendEntry(workspace, { kind: 'solution', task: task.number, at: date() })
@@ -108,6 +110,7 @@ export function createServices(
       appendEntry(workspace, { kind: 'hint', task: task.number, at: date(), level, id })
     },
     watch: startWatching,
+    watchTask: (...args) => watchTask(workspace, ...args),
     editorError: editor === undefined ? noEditorMessage : undefined,
     async openEditor(file, line) {
       assertWorkspaceExists(workspace)
@@ -179,7 +182,7 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       const grader = await loadGrader(findPackageRoot(), task)
       const options = { task, grader, file, seed, star, sandbox: getSandbox(), now: context.now }
       // The scenario may have changed since the result was saved. An example's runs aren't saved.
-      const isOwn = file === taskFilePath(workspace, task)
+      const isOwn = file === findProgramFile(workspace, task)
       const saved = isOwn ? loadSavedRun({ task, file, workspace }, id, context) : undefined
       return replay(options, { task: number, scenario, seed }, saved?.plan)
     },

@@ -10,6 +10,7 @@ import {
 } from '../../../render/print/fuzz-text.ts'
 import { formatFileOption } from '../../../render/wording/commands.ts'
 import { fuzzSubmission, loadFuzzableGrader } from '../../../submission/fuzz-submission.ts'
+import { announceProgram } from '../../printing/announce-program.ts'
 import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { getExitCode } from '../../process/exit-code.ts'
@@ -22,6 +23,7 @@ export async function run({ args: [name = ''], options, context }: FuzzInvocatio
   // Report an unsupported task before complaining about a missing file.
   await loadFuzzableGrader(task)
   const submission = resolveSubmission(task, options.file, context)
+  if (options.file === undefined) announceProgram(submission, context)
   const showStatus = createStatusLine(context)
   const { seed = defaultSeed } = options
   const nextCommand = `npx workbench fuzz ${task.number} --seed ${seed + 1}${formatFileOption(options.file)}`

@@ -1,16 +1,25 @@
 // How `grade` and `watch` record progress, and tell the learner about it.
 
 import { relative } from 'node:path'
+import { ignoreUserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
+import { chooseProgram, findProgramFile } from '../../../course/workspace/current-program.ts'
+import { resolveLinks } from '../../../course/workspace/paths.ts'
 import type { TaskSubmission } from '../../../course/workspace/submission.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
 import type { Report } from '../../../report/report.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
+import { findCredit, type GradedProgram } from '../../../submission/credit.ts'
 import type { SubmissionResult } from '../../../submission/grade-submission.ts'
-import { findCredit, findProgressWorkspace, type GradedProgram } from '../../../submission/other-languages.ts'
 import { type GradingTrigger, tryToRecord } from '../../../submission/record-grading.ts'
 import type { CliContext } from '../../process/context.ts'
+
+/** Grading a program makes it the task's current one. If the journal can't be written, recording the result says so. */
+export function makeCurrent({ task, file, workspace }: TaskSubmission, context: CliContext): void {
+  if (workspace === undefined || resolveLinks(findProgramFile(workspace, task)) === resolveLinks(file)) return
+  ignoreUserError(() => chooseProgram(workspace, task, file, context.date()))
+}
 
 /**
  * Records the result, and says whether it completes the track. It asks the journal, because tasks that are graded
@@ -24,7 +33,7 @@ export function recordResult(
   trigger: GradingTrigger,
 ) {
   const isComplete = () => {
-    const passed = listPassedPrograms(findProgressWorkspace(submission, context.cwd))
+    const passed = listPassedPrograms(submission.workspace)
     return loadTrack().tasks.every(({ number }) => passed.has(number))
   }
   const wasComplete = isComplete()
@@ -33,11 +42,10 @@ export function recordResult(
 }
 
 export async function announceEnding(
-  submission: TaskSubmission,
+  { workspace }: TaskSubmission,
   sandbox: ProgramRunner,
   context: CliContext,
 ) {
-  const workspace = findProgressWorkspace(submission, context.cwd)
   if (workspace === undefined) return
   context.print('', context.style.paint('strong', 'That completes the track.'))
   await (await import('../../printing/print-ending.ts')).printEnding(workspace, context, sandbox)
@@ -72,8 +80,7 @@ export function noteUnrecordedPass(program: GradedProgram, { verdict }: Report, 
 function explainUnrecorded(program: GradedProgram, cwd: string): string | undefined {
   const credit = findCredit(program, cwd)
   switch (credit.kind) {
-    case 'task-file':
-    case 'other-language':
+    case 'counts':
       return undefined
     case 'shipped':
       return 'the program comes with the workbench.\nTo record a pass, grade your own program in your workspace.'

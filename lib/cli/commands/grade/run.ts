@@ -1,13 +1,18 @@
+import { resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { pMapIterable } from 'p-map'
 import { UserError } from '../../../common/user-error.ts'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
-import { findPart } from '../../../course/track/find.ts'
+import { findPart, isPathOf } from '../../../course/track/find.ts'
+import { getLanguage } from '../../../course/track/languages.ts'
 import { loadTrack, type Track } from '../../../course/track/load.ts'
 import { requireTasks } from '../../../course/track/resolve-task.ts'
 import { solutionFile } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
+import { findProgramFile } from '../../../course/workspace/current-program.ts'
+import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
+import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import type { GradeFunction } from '../../../grading/grade/grade.ts'
 import type { GradeResult } from '../../../grading/grade/result.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
@@ -15,6 +20,7 @@ import type { Report } from '../../../report/report.ts'
 import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
 import { gradeSubmission } from '../../../submission/grade-submission.ts'
+import { announceProgram } from '../../printing/announce-program.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -23,7 +29,7 @@ import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { GradeInvocation } from './command.ts'
 import { reportOnInterrupt } from './interruption.ts'
 import { startNameCheck } from './name-check.ts'
-import { announceEnding, createPassKeeper, noteUnrecordedPass, recordResult } from './record.ts'
+import { announceEnding, createPassKeeper, makeCurrent, noteUnrecordedPass, recordResult } from './record.ts'
 import { createReporter } from './reporter.ts'
 
 type GradedTask = GradeResult & {
@@ -43,11 +49,14 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
   const { options, context } = invocation
   const { seed = defaultSeed } = options
   const submissions = selectSubmissions(invocation)
+  for (const submission of submissions) makeCurrent(submission, context)
   const sandbox = openSandbox(context)
   if (options.watch && submissions[0]) {
     const { watchAndGrade } = await import('./watch.ts')
     return watchAndGrade(sandbox, submissions[0], seed, invocation, grade)
   }
+  if (submissions.length === 1 && options.file === undefined)
+    announceProgram(submissions[0] as TaskSubmission, context)
   // By default, V8 lets the heap grow to four times its live size before it collects the traces that we're done with.
   setFlagsFromString([...jitFlags, '--heap-growing-percent=50'].join(' '))
   const reporter = createReporter(invocation)
@@ -129,9 +138,19 @@ function selectSubmissions({ args, options, context }: GradeInvocation): TaskSub
     throw new UserError('one-task', '--file requires exactly one task.')
   if (tasks.length !== 1 && options.watch)
     throw new UserError('one-task', '--watch requires exactly one task.')
-  return tasks.map((task) =>
-    resolveSubmission(task, options.reference ? solutionFile(task) : options.file, context),
-  )
+  return tasks.map((task) => {
+    const file = options.reference ? solutionFile(task) : (options.file ?? findNamedFile(task, args, context))
+    return resolveSubmission(task, file, context)
+  })
+}
+
+/** A task may be named by the path of its file in one language, which needn't be its current program. */
+function findNamedFile(task: Task, args: string[], { cwd }: CliContext): string | undefined {
+  const path = args.find((name) => /\.(ts|go)$/.test(name) && isPathOf(task, resolve(cwd, name)))
+  const workspace = locateWorkspace(cwd)
+  if (path === undefined || workspace === undefined) return undefined
+  const file = taskFilePath(workspace, task, getLanguage(path))
+  return file === findProgramFile(workspace, task) ? undefined : file
 }
 
 function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliContext): Task[] {

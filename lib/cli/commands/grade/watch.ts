@@ -1,7 +1,11 @@
 import { once } from 'node:events'
 import { UserError } from '../../../common/user-error.ts'
-import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
-import { watchChanges } from '../../../course/workspace/watch.ts'
+import {
+  getWorkspaceSubmission,
+  resolveSubmission,
+  type TaskSubmission,
+} from '../../../course/workspace/submission.ts'
+import { startWatching, watchChanges, watchTask } from '../../../course/workspace/watch.ts'
 import type { GradeFunction } from '../../../grading/grade/grade.ts'
 import { renderVerdict } from '../../../render/print/report-text.ts'
 import { renderRerunResult } from '../../../render/print/result-lines.ts'
@@ -11,6 +15,7 @@ import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import { gradeSubmission, isPassed } from '../../../submission/grade-submission.ts'
 import type { GradingTrigger } from '../../../submission/record-grading.ts'
+import { announceProgram } from '../../printing/announce-program.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -29,12 +34,16 @@ const watchFooterRows = 4
  */
 export async function watchAndGrade(
   sandbox: Sandbox,
-  submission: TaskSubmission,
+  first: TaskSubmission,
   seed: number,
   invocation: GradeInvocation,
   grade: GradeFunction | undefined,
 ): Promise<number> {
   const { context } = invocation
+  const { task } = first
+  // Without --file, it follows the task's current program.
+  const followedWorkspace = invocation.options.file === undefined ? first.workspace : undefined
+  let submission = first
   const progress = await showProgress(context)
   const unreported = reportOnInterrupt(invocation)
   const quit = listenForQuit(context)
@@ -52,7 +61,11 @@ export async function watchAndGrade(
 
   async function gradeOnce(saved: AbortSignal): Promise<void> {
     nameCheck?.stop()
-    resolveSubmission(submission.task, submission.file, context)
+    const previous = submission.file
+    if (followedWorkspace) submission = getWorkspaceSubmission(task, followedWorkspace)
+    else resolveSubmission(task, submission.file, context)
+    if (submission.file !== previous) failingPlan = undefined
+    if (context.interactive || submission.file !== previous) announceProgram(submission, context)
     nameCheck = startNameCheck(submission, context)
     const result = await gradeSubmission(sandbox.reserve(saved), submission, context, {
       seed,
@@ -84,10 +97,12 @@ export async function watchAndGrade(
     if (recordError !== undefined) throw recordError
   }
 
+  const watch = (onChange: () => void) =>
+    followedWorkspace ? watchTask(followedWorkspace, task, onChange) : startWatching(first.file, onChange)
   const hasQuit = once(quit, 'abort')
   if (!context.interactive)
     context.notify(`Watching ${submission.file}. Save to regrade, or press Ctrl-C to quit.`)
-  for await (const saved of watchChanges(submission.file, quit)) {
+  for await (const saved of watchChanges(watch, quit)) {
     if (context.interactive) console.clear()
     try {
       await Promise.race([gradeOnce(saved), hasQuit])

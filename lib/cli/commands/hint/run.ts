@@ -4,7 +4,7 @@ import { isSpoiler, listHintsFor, pickNextHint, toTopicName } from '../../../cou
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { formatHintTitle, type Hint, readTaskHints } from '../../../course/track/task-text.ts'
-import { isTaskStarted } from '../../../course/workspace/is-task-started.ts'
+import { findTaskLanguage, isTaskStarted } from '../../../course/workspace/current-program.ts'
 import { appendEntry } from '../../../course/workspace/journal.ts'
 import { findLearner, type Learner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
@@ -17,6 +17,7 @@ import {
   listFailuresAndMissedStars,
 } from '../../../report/report.ts'
 import { loadLastResult } from '../../../submission/load-runs.ts'
+import { announceProgram } from '../../printing/announce-program.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { HintInvocation } from './command.ts'
 
@@ -26,8 +27,8 @@ export async function run(invocation: HintInvocation): Promise<number> {
     context,
   } = invocation
   const task = resolveTask(name, context)
-  const hints = readTaskHints(task)
   const learner = findLearner(context)
+  const hints = readTaskHints(task, findTaskLanguage(learner?.workspace, task))
   const shown = invocation.options.all
     ? showAllHints(task, hints, invocation)
     : [showOneHint(task, hints, learner, invocation)]
@@ -56,7 +57,7 @@ function showOneHint(
   { options, context }: HintInvocation,
 ): Hint {
   const seen = learner === undefined ? [] : getTaskProgress(learner.progress, task).hintsSeen
-  const failed = loadFailedChecks(task, learner)
+  const failed = loadFailedChecks(task, learner, context)
   const picked =
     options.topic === undefined
       ? pickNextHint(hints, seen, failed)
@@ -120,11 +121,12 @@ function describeNextHint(next: Hint, command: string): string {
   return isSpoiler(next) ? `The next hint shows code: ${command}` : `Next hint: ${command}`
 }
 
-function loadFailedChecks(task: Task, learner: Learner | undefined) {
+function loadFailedChecks(task: Task, learner: Learner | undefined, context: CliContext) {
   // After a reset, the last result is about code that is gone.
   if (learner === undefined || !isTaskStarted(learner.workspace, task)) return []
   const last = ignoreUserError(() => loadLastResult(task, learner.workspace))
   if (!last) return []
+  announceProgram({ task, file: last.report.file, workspace: learner.workspace }, context)
   const { report } = last
   return addLikelyCause(
     [...listDataFailures(report), ...listFailuresAndMissedStars(report)],

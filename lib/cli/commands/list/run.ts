@@ -1,11 +1,11 @@
 import { allTasks, loadTrack, type Track } from '../../../course/track/load.ts'
+import { findProgramFile } from '../../../course/workspace/current-program.ts'
 import {
   buildTrackEntries,
   findLearner,
   type Learner,
   noWorkspaceMessage,
 } from '../../../course/workspace/learner.ts'
-import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
 import { renderTrack } from '../../../render/print/track-text.ts'
 import type { ListInvocation } from './command.ts'
@@ -65,7 +65,7 @@ function toJson(track: Track, learner: Learner | undefined) {
       partlyChecked: isPartial,
       stars,
       solvedChallenges: challenges,
-      file: learner === undefined ? null : taskFilePath(learner.workspace, task),
+      file: learner === undefined ? null : findProgramFile(learner.workspace, task),
     }),
   )
 }

@@ -88,7 +88,7 @@ function findRunId({ args: [name = ''], options: { star, file }, context }: Repl
   if (id !== undefined) return id
   throw new UserError(
     'no-failure',
-    `Task ${task.number} has no failed run to replay for ${file ?? 'its workspace file'}. Grade it in a workspace first, or name another program with --file.`,
+    `Task ${task.number} has no failed run to replay for ${file ?? 'its current program'}. Grade it in a workspace first, or name another program with --file.`,
   )
 }
 

@@ -2,6 +2,7 @@ import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { readTaskSections } from '../../../course/track/task-sections.ts'
 import { hasOutdatedStub } from '../../../course/workspace/create.ts'
+import { findTaskLanguage } from '../../../course/workspace/current-program.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { findStartingPoint } from '../../../course/workspace/reset.ts'
 import { renderMarkdown } from '../../../render/format/markdown.ts'
@@ -25,8 +26,8 @@ export async function run({ args: [name = ''], options, context }: ShowInvocatio
   const style = { ...context.style, width: Math.min(context.style.width, maxLessonWidth) }
   const track = loadTrack()
   const task = requireTask(track, name, context.cwd)
-  const sections = readTaskSections(task)
   const workspace = locateWorkspace(context.cwd)
+  const sections = readTaskSections(task, findTaskLanguage(workspace, task))
   // The task must stay readable on a machine that can't run programs. `replay` reports the error.
   const problem = await loadProblem(task, workspace, openSandbox(context)).catch(() => undefined)
   const legend = sections.checks.some(({ isStar }) => isStar)

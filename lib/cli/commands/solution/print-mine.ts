@@ -1,13 +1,21 @@
 import { UserError } from '../../../common/user-error.ts'
+import { getLanguage, languageNames, languages } from '../../../course/track/languages.ts'
 import type { Task } from '../../../course/track/task.ts'
+import { findProgramFile, listProgramFiles } from '../../../course/workspace/current-program.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { highlightTypeScript } from '../../../render/format/highlight.ts'
 import { loadPassedProgram } from '../../../submission/passed-programs.ts'
+import type { SourceFile } from '../../../submission/program-snapshot.ts'
 import type { CliContext } from '../../process/context.ts'
 
 /** Prints one file of the learner's last passing program: the one at `path`, or else the main file. */
-export function printMine({ number }: Task, path: string | undefined, context: CliContext): void {
-  const files = loadPassedProgram(requireWorkspace(context), number)
+export function printMine(task: Task, path: string | undefined, context: CliContext): void {
+  const { number } = task
+  const workspace = requireWorkspace(context)
+  const current = getLanguage(findProgramFile(workspace, task))
+  let files: SourceFile[] = []
+  for (const language of new Set([current, ...languages]))
+    if (files.length === 0) files = loadPassedProgram(workspace, number, language)
   if (files.length === 0)
     throw new UserError(
       'no-passed-program',
@@ -19,6 +27,10 @@ export function printMine({ number }: Task, path: string | undefined, context: C
     throw new UserError(
       'unknown-file',
       `Your program for ${number} has no file "${path}". Choose from: ${paths.join(', ')}.`,
+    )
+  if (listProgramFiles(workspace, task).length > 1)
+    context.notify(
+      `From your last ${languageNames[getLanguage(paths[0] ?? '')]} program that passed ${number}: ${chosen.path}`,
     )
   const text = chosen.text.replace(/\n$/, '')
   // A file or a pipe gets the text as it is, with its tabs and line ends.

@@ -1,3 +1,4 @@
+import { languages } from '../../../course/track/languages.ts'
 import type { CliCommand, InvocationOf } from '../../options/definition.ts'
 
 export const startCommand = {
@@ -8,6 +9,7 @@ export const startCommand = {
   examples: {
     start: 'choose, write and grade tasks',
     'start 1.3': 'open one task',
+    'start --lang go': 'write the tasks in Go',
     'start --inline': 'draw below the prompt',
   },
   description:
@@ -17,6 +19,12 @@ export const startCommand = {
     'If you use a screen reader, set INK_SCREEN_READER=true.',
   options: {
     workspace: { flags: '--workspace <folder>', help: 'create or use the workspace in this folder' },
+    lang: {
+      flags: '--lang <language>',
+      aliases: ['--language'],
+      help: "the language of this task, and of those that you haven't started",
+      choices: languages,
+    },
     inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
   },
 } as const satisfies CliCommand

@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs'
 import { UserError } from '../../../common/user-error.ts'
+import { languageNames } from '../../../course/track/languages.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
+import { assertLanguageInstalled, chooseLanguage } from '../../../course/workspace/choose-language.ts'
 import { listBrokenLinks } from '../../../course/workspace/create.ts'
+import { findUnfinishedTask } from '../../../course/workspace/current-task.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { buildTrackEntries, findLearner } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
@@ -22,6 +25,7 @@ export async function run({ args: [name], options, context }: StartInvocation): 
   const root = findPackageRoot()
   const track = loadTrack(root)
   const task = name === undefined ? undefined : requireTask(track, name, context.cwd)
+  if (options.lang) assertLanguageInstalled(options.lang)
   const workspace = openWorkspace(root, track, options.workspace, context)
   // Without a link, the current folder may have moved away, or may lead to another workspace.
   if (!existsSync(context.cwd) || locateWorkspace(context.cwd)?.folder !== workspace.folder)
@@ -30,6 +34,13 @@ export async function run({ args: [name], options, context }: StartInvocation): 
     context.notify(`Skipped ${formatPath(link, context.cwd)}: it's a symbolic link whose target is missing.`)
   if (workspace.isShared) context.notify(describeSharedWorkspace(workspace))
   else await setUpProject(workspace, root, context)
+  if (options.lang) {
+    const chosen = task ?? findUnfinishedTask(track, workspace)
+    const file = chooseLanguage(workspace, chosen, options.lang, context.date())
+    context.notify(
+      `Your program for ${chosen.number} is ${formatPath(file, context.cwd)}. New tasks will use ${languageNames[options.lang]} too.`,
+    )
+  }
   const learner = findLearner(context)
   if (!context.interactive) {
     const { renderTrack } = await import('../../../render/print/track-text.ts')

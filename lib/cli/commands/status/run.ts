@@ -1,10 +1,16 @@
+import { ignoreUserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { listSeenHints } from '../../../course/track/next-hint.ts'
 import { readTaskHints } from '../../../course/track/task-text.ts'
+import { findProgramFile, isTaskStarted, nameProgram } from '../../../course/workspace/current-program.ts'
 import { readAttempts } from '../../../course/workspace/journal.ts'
-import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
+import {
+  buildTrackEntries,
+  findLastCommand,
+  type Learner,
+  requireLearner,
+} from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
-import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import {
   formatInlineCommand,
   formatPath,
@@ -37,25 +43,32 @@ export async function run({ context }: Invocation): Promise<number> {
 }
 
 function describeProgress(
-  { task, setback }: TrackEntry,
-  { workspace, progress }: Learner,
+  { task, status, setback }: TrackEntry,
+  learner: Learner,
   { cwd }: CliContext,
 ): string[] {
+  const { workspace, progress } = learner
   const { attempts, hintsSeen } = getTaskProgress(progress, task)
   const hints = readTaskHints(task)
   const seen = listSeenHints(hints, hintsSeen)
-  const last = readAttempts(workspace, task.number).at(-1)
-  const isObsoleteFailure = last?.verdict !== 'passed' && setback === undefined
-  const outcome =
-    last === undefined || isObsoleteFailure ? '' : ` (latest: ${formatVerdictLabel(last.verdict)})`
+  const file = findProgramFile(workspace, task)
+  const command = findLastCommand(learner, task)
+  const name = command ?? nameProgram(workspace, task, file)
+  const last = readAttempts(workspace, task.number).findLast(({ program }) => program === name)
+  // A reset makes a failure obsolete. Another program's pass doesn't.
+  const isCurrent =
+    last?.verdict === 'passed' ||
+    setback !== undefined ||
+    (status === 'passed' && ignoreUserError(() => isTaskStarted(workspace, task)))
+  const outcome = last && isCurrent ? ` (latest: ${formatVerdictLabel(last.verdict)})` : ''
   return [
-    last?.program ? sanitize(last.program) : formatPath(taskFilePath(workspace, task), cwd),
+    sanitize(command ?? formatPath(file, cwd)),
     `${pluralize(attempts, 'attempt')}${outcome}; ${seen.length} of ${pluralize(hints.length, 'hint')} seen`,
   ]
 }
 
-function suggestNextAction({ task: { number }, status }: TrackEntry, { workspace }: Learner): string {
-  const program = readAttempts(workspace, number).at(-1)?.program
-  if (program !== undefined) return `grade ${number} again, with ${sanitize(program)}.`
-  return formatInlineCommand(`npx workbench ${status === 'new' ? 'show' : 'grade'} ${number}`)
+function suggestNextAction({ task, status }: TrackEntry, learner: Learner): string {
+  const command = findLastCommand(learner, task)
+  if (command !== undefined) return `grade ${task.number} again, with ${sanitize(command)}.`
+  return formatInlineCommand(`npx workbench ${status === 'new' ? 'show' : 'grade'} ${task.number}`)
 }

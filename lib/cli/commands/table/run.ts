@@ -10,6 +10,7 @@ import { wrap } from '../../../render/format/text.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
 import { describeTableSetup, renderTableRun } from '../../../render/print/table-run.ts'
 import { formatFileOption } from '../../../render/wording/commands.ts'
+import { announceProgram } from '../../printing/announce-program.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { loadTable } from '../../programs/load-table.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -36,6 +37,7 @@ export async function run(invocation: TableInvocation): Promise<number> {
   if (ui) return ui.playTable(request, loaded, { context, sandbox, workspace: submission?.workspace })
 
   const { program, run: result } = loaded
+  if (submission && options.file === undefined) announceProgram(submission, context)
   const earlier = result.kind === 'finished' ? await measureEarlierDesign(task, seed, sandbox) : []
   const style = isScreenReader ? { ...context.style, symbols: screenReaderSymbols } : context.style
   context.print(

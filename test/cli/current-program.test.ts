@@ -1,0 +1,146 @@
+import { appendFileSync, cpSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { appendEntry } from '../../lib/course/workspace/journal.ts'
+import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
+import { runJson, runWorkbench } from './in-process.ts'
+import { createDirWithWorkspace, createTempDir, spawnWorkbench } from './workbench.ts'
+
+const script = 'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts'
+const goStub = 'gossip-workspace/go/1.1-basic-broadcast/main.go'
+const day = (number: number) => `2020-01-0${number}T00:00:00.000Z`
+
+/** A workspace that was created on day 1, beside a Go program of the learner's. */
+async function setUp() {
+  const cwd = await createDirWithWorkspace({ 'mine/main.go': 'package main\n' })
+  const setDay = (file: string, number: number) =>
+    utimesSync(join(cwd, file), new Date(day(number)), new Date(day(number)))
+  setDay('gossip-workspace/.workbench/gossip-workbench.txt', 1)
+  setDay('mine/main.go', 1)
+  return {
+    cwd,
+    edit(file: string, number?: number) {
+      appendFileSync(join(cwd, file), '// edited\n')
+      if (number !== undefined) setDay(file, number)
+    },
+    grade(number: number, verdict: string, program?: string) {
+      const attempt = { task: '1.1', at: day(number), verdict, stars: 0, seed: 1, program }
+      appendEntry({ folder: join(cwd, 'gossip-workspace') }, { kind: 'attempt', ...attempt })
+    },
+  }
+}
+
+async function findRow(cwd: string, task = '1.1') {
+  const rows: { number: string; file: string }[] = await runJson('list', { cwd })
+  const row = rows.find(({ number }) => number === task)
+  return { ...row, file: row?.file.slice(cwd.length + 1).replaceAll('\\', '/') }
+}
+
+describe("a task's current program", () => {
+  it('is the one that was last graded or edited', async () => {
+    const { cwd, edit, grade } = await setUp()
+    edit(script, 2)
+    grade(3, 'violated', '../mine/main.go')
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
+    edit(script, 4)
+    expect(await findRow(cwd)).toMatchObject({ file: script })
+    edit('mine/main.go', 5)
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
+    grade(6, 'violated')
+    expect(await findRow(cwd)).toMatchObject({ file: script })
+  })
+
+  it('is never a --bin command, or a file that is gone', async () => {
+    const { cwd, grade } = await setUp()
+    grade(2, 'passed', '../mine/main.go')
+    grade(3, 'passed', 'go run main.go')
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
+    rmSync(join(cwd, 'mine'), { recursive: true })
+    expect(await findRow(cwd)).toMatchObject({ file: script })
+  })
+
+  it("survives a clone, which changes every file's time", async () => {
+    const { cwd, edit, grade } = await setUp()
+    edit(script, 2)
+    grade(3, 'passed', '../mine/main.go')
+    const clone = createTempDir()
+    for (const folder of ['mine', 'gossip-workspace']) cpSync(join(cwd, folder), join(clone, folder), { recursive: true })
+    expect(await findRow(clone)).toMatchObject({ file: 'mine/main.go' })
+  })
+
+  it('ignores a file that is dated in the future', async () => {
+    const { cwd, edit, grade } = await setUp()
+    edit(script)
+    utimesSync(join(cwd, script), new Date('2100-01-01'), new Date('2100-01-01'))
+    grade(3, 'passed', '../mine/main.go')
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
+  })
+
+  it('is named by status, from the current folder', async () => {
+    const { cwd, grade } = await setUp()
+    grade(2, 'violated', '../mine/main.go')
+    const { stdout } = await runWorkbench('status', { cwd })
+    expect(stdout).toContain(`      ${join('mine', 'main.go')}\n      1 attempt (latest: failed)`)
+  })
+
+  it.each([
+    [undefined, '../mine/main.go'],
+    ['../mine/main.go', undefined],
+  ])('keeps the pass of %s unmarked when %s fails', async (passing, failing) => {
+    const { cwd, edit, grade } = await setUp()
+    edit(script, 1)
+    grade(2, 'passed', passing)
+    grade(3, 'violated', failing)
+    expect(await findRow(cwd)).toMatchObject({ status: 'passed', setback: null })
+    grade(4, 'violated', passing)
+    expect(await findRow(cwd)).toMatchObject({ status: 'passed', setback: 'failed' })
+  })
+})
+
+describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
+  it("switches the task and the new ones, but not one that's started", async () => {
+    const { cwd, edit } = await setUp()
+    edit('gossip-workspace/0-warm-up/1-echo.ts', 2)
+    edit(script, 2)
+    await runWorkbench('start 1.1 --lang go', { cwd })
+    expect(await findRow(cwd)).toMatchObject({ file: goStub, status: 'new' })
+    expect(await findRow(cwd, '1.2')).toMatchObject({ file: 'gossip-workspace/go/1.2-tree-topology/main.go' })
+    expect(await findRow(cwd, '0.1')).toMatchObject({ file: 'gossip-workspace/0-warm-up/1-echo.ts' })
+
+    edit(goStub, 3)
+    await runWorkbench('start 1.1 --lang ts', { cwd })
+    await runWorkbench('start 1.2 --lang go', { cwd })
+    expect(await findRow(cwd)).toMatchObject({ file: script })
+    for (const file of [script, goStub]) expect(readFileSync(join(cwd, file), 'utf8')).toContain('// edited')
+  })
+
+  it('restores a missing stub, but not a language whose folder was deleted', async () => {
+    const { cwd } = await setUp()
+    await runWorkbench('start --lang go', { cwd })
+    rmSync(join(cwd, goStub))
+    expect((await runWorkbench('start', { cwd })).stderr).toContain(`Added missing file ${join(goStub)}`)
+    rmSync(join(cwd, 'gossip-workspace/go'), { recursive: true })
+    expect((await runWorkbench('start', { cwd })).stderr).not.toContain('Added')
+    expect(await findRow(cwd)).toMatchObject({ file: script })
+  })
+
+  it('resets the Go stub, and never a program that is kept elsewhere', async () => {
+    const { cwd, edit, grade } = await setUp()
+    grade(2, 'violated', '../mine/main.go')
+    expect((await runWorkbench('reset 1.1', { cwd })).stdout).toContain(`Reset ${join(goStub)} to the stub.`)
+    expect(readFileSync(join(cwd, 'mine/main.go'), 'utf8')).toBe('package main\n')
+    expect(await findRow(cwd)).toMatchObject({ file: goStub })
+
+    edit(script, 3)
+    writeFileSync(join(cwd, goStub), 'package main // mine\n')
+    await runWorkbench('reset 1.1', { cwd })
+    expect(readFileSync(join(cwd, `${goStub}.backup-1`), 'utf8')).toBe('package main // mine\n')
+    expect(await findRow(cwd)).toMatchObject({ file: goStub })
+  })
+})
+
+it('says to install Go before it creates anything', async () => {
+  const cwd = createTempDir()
+  const result = await spawnWorkbench(['start', '--lang', 'go'], { cwd, env: { PATH: cwd } })
+  expect(result).toMatchObject({ code: 3, stdout: '', stderr: expect.stringMatching(/^[^\n]*Install Go 1\.21/) })
+})
