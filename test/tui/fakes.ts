@@ -34,7 +34,7 @@ export function fakeServices(
 ): TuiServices & { progress: TaskProgressSummary } {
   const progress: TaskProgressSummary = { status: 'started', stars: 0, attempts: 2, hints: [] }
   const ratings = new Map<string, { isKnown: boolean; at: string }>()
-  return {
+  const services: TuiServices & { progress: TaskProgressSummary } = {
     progress,
     track,
     getProgress: (task) =>
@@ -79,6 +79,8 @@ export function fakeServices(
       progress.hints = [...progress.hints, id]
     },
     watch: () => () => {},
+    watchTask: (task, ...rest) => services.watch(services.getFile(task), ...rest),
+    chooseLanguage() {},
     editorError: undefined,
     openEditor: async () => false,
     listChallenges: async () => [],
@@ -97,6 +99,7 @@ export function fakeServices(
     clock: manualClock(),
     ...overrides,
   }
+  return services
 }
 
 /** The events of a 12-run grading. Any failures occur in the ninth run. */

@@ -16,7 +16,7 @@ import { restoreRun } from '../screens/run/reduce.ts'
 import { runSlot } from '../screens/run/slot.ts'
 import type { LastGradingResult } from '../screens/run/state.ts'
 import { type TableState, tableSlot } from '../screens/table/state.ts'
-import { loadEntries, refreshProgress } from '../screens/task/effects.ts'
+import { followProgram, loadEntries, refreshProgress } from '../screens/task/effects.ts'
 import { loadSavedResult } from '../screens/task/saved-result.ts'
 import { taskSlot } from '../screens/task/state.ts'
 import { openTrack, trackSlot } from '../screens/track/state.ts'
@@ -116,7 +116,8 @@ export function createSession(
     /** The newest report for the task last graded here, even if another terminal has graded it since. */
     get lastReport() {
       const report = grading.lastReport
-      return report && (tryOrNotify(() => services.lastResult({ number: report.task }))?.report ?? report)
+      const saved = report && tryOrNotify(() => services.lastResult({ number: report.task }))?.report
+      return saved?.file === report?.file ? saved : report
     },
     previewTask: (task: Task) => tryOrNotify(() => services.readTask(task)),
     press,
@@ -136,6 +137,7 @@ export function createSession(
 function watchOtherTerminals(store: AppStore): () => void {
   const { services, getState, notify, tryOrNotify } = store
   return services.watchRecord(() => {
+    if (followProgram(store)) return notify('You switched to this program in another terminal.')
     const countAttempts = () => taskSlot.find(getState())?.progress.attempts
     const knownAttempts = countAttempts()
     refreshProgress(store)

@@ -18,6 +18,7 @@ export const keyTable = {
   eraseWord: { keys: ['ctrl-w'], help: 'Delete a word' },
   eraseLine: { keys: ['ctrl-u'], help: 'Delete to the start' },
   edit: { keys: ['e'], help: 'Edit your program' },
+  language: { keys: ['L'], help: 'Switch to Go or TypeScript' },
   grade: { keys: ['g'], help: 'Grade your program' },
   hint: { keys: ['h'], help: 'Show a hint' },
   nextTask: { keys: ['n'], help: 'Open the next task' },

@@ -4,6 +4,7 @@ import type { PracticeHistory, Rating } from '../../../course/study/practice-ord
 import type { Prerequisite } from '../../../course/study/prerequisites.ts'
 import type { ReadingItem } from '../../../course/study/reading.ts'
 import type { PredictionAnswer } from '../../../course/track/find-answer.ts'
+import type { Language } from '../../../course/track/languages.ts'
 import type { Track } from '../../../course/track/load.ts'
 import type { SolutionDesign } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
@@ -55,8 +56,10 @@ export type TuiServices = {
   runGossip(gossip: PlainGossip): Promise<GossipRun>
   /** Runs the lost write demo on the reference stores. */
   race(config: RaceConfig): Promise<LwwDemo>
-  /** The learner's file, as an absolute path. */
+  /** The absolute path of the task's current program. */
   getFile(task: Task): string
+  /** Switches the task, and those that aren't started, to their files in `language`. */
+  chooseLanguage(task: Task, language: Language): void
   /** Whether the learner has edited the task's stub. */
   isStarted(task: Task): boolean
   /** While the task's file is untouched, an earlier task whose code the learner could start from. */
@@ -113,6 +116,8 @@ export type TuiServices = {
   recordHint(task: Task, hint: Hint): void | Promise<void>
   /** Watches a program and its imports, less often while it isn't urgent. Returns a function that stops watching. */
   watch(file: string, onChange: () => void, isUrgent?: () => boolean): () => void
+  /** Like `watch`, for whichever program is the task's current one. */
+  watchTask(task: Task, onChange: () => void, isUrgent?: () => boolean): () => void
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined
   /** Resolves when the editor exits, to whether the file changed. */

@@ -1,3 +1,4 @@
+import type { Task } from '../../../course/track/task.ts'
 import type { AppStore } from './store.ts'
 
 /** Longer than the gaps between keystrokes. */
@@ -11,10 +12,10 @@ type SaveListener = {
   isUrgent?(): boolean
 }
 
-/** Reports each save of a program or its imports, and the pause after the last one, until the returned function is called. */
+/** Reports each save of a task's program or its imports, and the pause after the last one, until the returned function is called. */
 export function watchSaves(
   { services, tryOrNotify }: AppStore,
-  file: string,
+  task: Task,
   { onSave, onPause, isUrgent }: SaveListener,
 ): () => void {
   let cancelPauseTimer: (() => void) | undefined
@@ -29,7 +30,7 @@ export function watchSaves(
     })
     onSave(isTyping)
   }
-  const stopWatching = tryOrNotify(() => services.watch(file, handleSave, isUrgent))
+  const stopWatching = tryOrNotify(() => services.watchTask(task, handleSave, isUrgent))
   return () => {
     stopWatching?.()
     cancelPauseTimer?.()

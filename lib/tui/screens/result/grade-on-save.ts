@@ -5,6 +5,7 @@ import { type AppStore, createEffect, type StoreEffect, stopOnAbort } from '../.
 import { watchSaves } from '../../kit/store/watch-saves.ts'
 import { hasPassed } from '../run/keys.ts'
 import { getReport, type RunState } from '../run/state.ts'
+import { followProgram } from '../task/effects.ts'
 import { getOpenTask, type TaskState, taskSlot, upToDate } from '../task/state.ts'
 import { hasQueuedSave, trackSlot } from '../track/state.ts'
 import type { TuiGrading } from './effects.ts'
@@ -33,7 +34,9 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
   const unwatchByTask = new Map<string, () => void>()
 
   function gradeSave(isTyping: boolean): void {
-    activity = isTyping ? 'typing' : 'saved'
+    // Following another program replaces the watcher, which won't report a pause.
+    if (followProgram(store)) activity = 'paused'
+    else activity = isTyping ? 'typing' : 'saved'
     wasPredicting = getOpenTask(getState()).page === 'Idea' && !taskSlot.isOnTop(getState())
     // As after a key, an earlier notice such as "The file is unchanged" may stop being true.
     if (taskSlot.isOnTop(getState()) || resultSlot.isOnTop(getState())) store.notify('')
@@ -96,7 +99,7 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
   function watch(task: Task): void {
     unwatchByTask.get(task.number)?.()
     const isOpen = () => taskSlot.find(getState())?.task.number === task.number
-    const unwatch = watchSaves(store, services.getFile(task), {
+    const unwatch = watchSaves(store, task, {
       isUrgent: isOpen,
       onSave: (isTyping) => (isOpen() ? gradeSave(isTyping) : queueSave(task, store)),
       onPause() {

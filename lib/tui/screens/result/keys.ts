@@ -18,7 +18,7 @@ import { showsGrading } from '../run/preview.ts'
 import { sendToRun } from '../run/slot.ts'
 import { getActiveTab, getDebrief, getNameSlip, getReport, type RunState } from '../run/state.ts'
 import { revealSolution } from '../solution/state.ts'
-import { bindEdit, bindGrade, bindHint, bindNextTask, bindPage } from '../task/bindings.ts'
+import { bindEdit, bindGrade, bindHint, bindLanguage, bindNextTask, bindPage } from '../task/bindings.ts'
 import { getOpenTask, type TaskState, taskSlot } from '../task/state.ts'
 import { trackSlot } from '../track/state.ts'
 import { getGrading } from './state.ts'
@@ -34,6 +34,7 @@ export function getResultKeymap(state: AppState): Keymap {
       bindNextTask(task, state),
       bindEdit(task, state, findShownLine(run, task)),
       bindGrade(task),
+      hide(bindLanguage(task)),
     ],
     arrange: (keys) => listResultKeys(run, state, task, keys),
   })

@@ -177,7 +177,7 @@ export function isShrinking(run: RunState | undefined): boolean {
 function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): RunState {
   switch (event.kind) {
     case 'planned':
-      return { ...run, plannedRuns: event.runs, checks: event.checks, isStub: event.isStub }
+      return { ...run, plannedRuns: event.runs, checks: event.checks, isStub: event.isStub, stage: undefined }
     case 'rerun': {
       const { trace, failed } = event
       const { previous } = run

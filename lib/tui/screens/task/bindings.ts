@@ -1,4 +1,6 @@
 // The bindings that act on a task, which several screens offer.
+
+import { getLanguage, languageNames } from '../../../course/track/languages.ts'
 import { isSpoiler } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import { hasOnlyError } from '../../../report/report.ts'
@@ -9,6 +11,7 @@ import { editDescription, gradeDescription, hintDescription } from '../../kit/ke
 import type { AppState } from '../../kit/store/state.ts'
 import { getDebrief, getReport } from '../run/state.ts'
 import { listTrackEntries } from '../track/state.ts'
+import { switchLanguage } from './effects.ts'
 import { getOpeningHint } from './hints.ts'
 import { type TaskPage, type TaskState, taskSlot } from './state.ts'
 
@@ -23,6 +26,13 @@ export function bindPage(page: TaskPage): KeyBinding {
 
 export const bindGrade = ({ task }: TaskState) =>
   bind('grade', { kind: 'grade', task }, gradeDescription, 'grade')
+
+export function bindLanguage({ task, file }: TaskState): KeyBinding {
+  const language = getLanguage(file) === 'go' ? 'ts' : 'go'
+  const intent: Intent = { kind: 'language', perform: (store) => switchLanguage(task, language, store) }
+  const name = languageNames[language]
+  return bind('language', intent, `Switch the language to ${name}`, `use ${name}`)
+}
 
 /** A hint that gives away the solution waits for a confirmation. */
 export function requestHint(hint: Hint): Intent {

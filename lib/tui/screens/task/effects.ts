@@ -1,3 +1,4 @@
+import { type Language, languageNames } from '../../../course/track/languages.ts'
 import { allTasks } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'
@@ -12,15 +13,17 @@ import { getOpenTask, type ProblemState, taskSlot } from './state.ts'
 export function openTask({ task }: { task: Task }, store: AppStore): void {
   const progress = store.services.getProgress(task)
   const isStarted = store.services.isStarted(task)
+  const file = store.services.getFile(task)
   const last = taskSlot.find(store.getState()) ?? taskSlot.findClosed(store.getState())
   // A saved result has only one of its runs, so reopening the same task keeps the grading itself.
-  const kept = last?.task.number === task.number && getReport(last.run) ? last : undefined
+  const kept =
+    last?.task.number === task.number && last.file === file && getReport(last.run) ? last : undefined
   store.dispatch(
     trackSlot.reveal(),
     trackSlot.send({ kind: 'track-task-opened', number: task.number }),
     taskSlot.push({
       task,
-      file: store.services.getFile(task),
+      file,
       text: store.services.readTask(task),
       hints: store.services.readHints(task),
       progress,
@@ -35,6 +38,23 @@ export function openTask({ task }: { task: Task }, store: AppStore): void {
   loadSavedResult(store)
   const { run, regrading } = getOpenTask(store.getState())
   if (!run && !regrading && isStarted) store.dispatch(taskSlot.set({ regrading: 'due' }))
+}
+
+/** Opens the task again if another of its programs has become the current one, and returns whether it did. */
+export function followProgram(store: AppStore): boolean {
+  const open = taskSlot.find(store.getState())
+  if (open === undefined || open.file === store.services.getFile(open.task)) return false
+  openTask(open, store)
+  store.dispatch(taskSlot.set({ page: open.page }))
+  return true
+}
+
+export function switchLanguage(task: Task, language: Language, store: AppStore): void {
+  store.services.chooseLanguage(task, language)
+  followProgram(store)
+  store.notify(
+    `Switched to ${languageNames[language]}, here and in new tasks. Your other files are unchanged.`,
+  )
 }
 
 export function loadEntries(services: TuiServices): TrackEntry[] {

@@ -1,3 +1,4 @@
+import { getLanguage } from '../../../course/track/languages.ts'
 import {
   bind,
   bindAction,
@@ -22,7 +23,7 @@ import {
 import type { AppState } from '../../kit/store/state.ts'
 import { startProblemRun } from '../run/reduce.ts'
 import { runSlot } from '../run/slot.ts'
-import { bindEdit, bindGrade, bindHint, bindPage } from './bindings.ts'
+import { bindEdit, bindGrade, bindHint, bindLanguage, bindPage } from './bindings.ts'
 import { acceptStartingPoint } from './effects.ts'
 import { getAdjacentPage, getOpenAnswer, leadsToResult, type TaskState, taskSlot } from './state.ts'
 
@@ -46,6 +47,9 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
     bind('open', { kind: 'last-result' }, 'Show the last result', 'result'),
   )
   const edit = bindEdit(task, state)
+  const language = bindLanguage(task)
+  // The footer offers the choice where a learner starts to write.
+  const offersLanguage = page === 'Goal' && task.progress.status === 'new' && getLanguage(task.file) === 'ts'
   const awaitsSave = page === 'Goal' && !leadsToResult(task)
   return {
     instruction: awaitsSave && edit.isUnavailable ? 'Edit the file, and save it.' : undefined,
@@ -56,6 +60,7 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
         ? [{ ...edit, label: 'edit and save' }, startFrom, turnPage]
         : [turnPage, edit, startFrom]),
       back,
+      offersLanguage ? language : hide(language),
       bindGrade(task),
       bindHint(task),
       bindTable(task.task),
