@@ -72,14 +72,13 @@ export async function gradeSubmission(
 
 /** A damaged attack file must not cost the learner a pass. */
 async function tryRematch(workspace: Workspace, grader: Grader, bundle: Bundle, sandbox: ProgramRunner) {
-  const [{ playRematch }, { loadAttack }, { createSimulator }] = await Promise.all([
+  const [{ playRematch }, { loadAttack }] = await Promise.all([
     import('../playground/challenges/rematch.ts'),
     import('../playground/challenges/saved-attacks.ts'),
-    import('../playground/challenges/search.ts'),
   ])
-  const rematch = await playRematch(grader, createSimulator(sandbox, bundle), (id) =>
-    loadAttack(workspace, id),
-  ).catch(() => undefined)
+  const rematch = await playRematch(grader, { bundle, sandbox }, (id) => loadAttack(workspace, id)).catch(
+    () => undefined,
+  )
   if (rematch === undefined) return undefined
   const { task, verdict } = rematch
   const isBroken = verdict.kind === 'won'

@@ -35,6 +35,15 @@ it('dev check rejects a problem whose rule holds', async () => {
   expect(result.isShown).toBe(false)
 })
 
+it("doesn't speak of red, blue and pink in a run of a Maelstrom node, which gets integers", async () => {
+  const task = tasks.find(({ number }) => number === '4.3') as Task
+  const problem = (await loadGrader(findPackageRoot(), task)).problem as Problem
+  const runOn = async (file: string) =>
+    (await runProblem(task, problem, { ...context, passed: new Map([['4.1', file]]) })).program.kind
+  expect(await runOn(join(import.meta.dirname, '../programs/stdio/or-set.cjs'))).toBe('solution')
+  expect(await runOn(solutionFile(tasks.find(({ number }) => number === '4.1') as Task))).toBe('own')
+})
+
 describe.each(tasks)('task $number', (task) => {
   it('opens with a run that fails and is marked, of a program that gets only requests that it knows', async () => {
     const problem = (await loadGrader(findPackageRoot(), task)).problem as Problem

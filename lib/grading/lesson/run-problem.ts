@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { solutionsFolder } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -8,6 +9,7 @@ import type { Run } from '../../rules/checks/run.ts'
 import type { PassedPrograms, Problem } from '../../rules/grader/lesson.ts'
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { listPlanValues } from '../../simulator/trace/integer-values.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { buildFailedResult } from '../evaluate/evaluate.ts'
 import { runEarlierProgram, runOurProgram } from './programs.ts'
@@ -42,7 +44,9 @@ export async function runProblem(
     problem.task,
     plan,
     context,
-    (own) => evaluate(own).kind === 'fails',
+    // The problem's texts name its values, which a Maelstrom node may have gotten as integers.
+    (own) =>
+      isDeepStrictEqual(listPlanValues(own.plan), listPlanValues(plan)) && evaluate(own).kind === 'fails',
   )
   return describe({ kind: isOwn ? 'own' : 'solution', task: problem.task }, file, run)
 }

@@ -5,6 +5,7 @@ import { UserError } from '../../common/user-error.ts'
 import { solutionFile, solutionsFolder } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { Challenge } from '../../rules/grader/challenge.ts'
+import { canReceive } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
@@ -27,6 +28,8 @@ export type PreparedChallenge = {
 export type FailedSearch =
   | Exclude<ChallengeSearch, { kind: 'found' }>
   | { kind: 'build-error' }
+  /** A Maelstrom node would reject the challenge's values, and so survive every attack. */
+  | { kind: 'needs-strings' }
   /** The symptom appears without a fault, so the challenge's lesson wouldn't explain it. */
   | { kind: 'already-broken' }
 
@@ -68,6 +71,7 @@ export async function prepareChallenge(
     const built = await bundleProgram(program.file)
     if (built.kind !== 'built') return { kind: 'build-error' }
     const { bundle } = built
+    if (!canReceive(bundle, grader.contract, spec.requests)) return { kind: 'needs-strings' }
     const simulate = createSimulator(sandbox, bundle, signal)
     const result = await searchChallenge({ grader, challenge: spec, simulate })
     if (result.kind === 'found' && result.par === 0 && program.kind === 'own')

@@ -64,6 +64,8 @@ export function describeFailedSearch(result: FailedSearch): string {
       return "Your program stopped with an error or hit a limit under this challenge's faults, so the search couldn't finish."
     case 'already-broken':
       return 'Your program shows this symptom without any fault. Grade it, or try it in the playground, to see why.'
+    case 'needs-strings':
+      return 'This challenge uses strings as values, but a Maelstrom node such as yours receives only integers.'
     case 'build-error':
       return "Your program doesn't build. Grade it to see the error."
   }

@@ -1,8 +1,10 @@
 import type { Quantity } from '../../course/track/limits.ts'
 import { isGoProgram } from '../../runtime/program/go-code.ts'
 import { isStdioProgram } from '../../runtime/program/script.ts'
-import type { BundleResult } from '../../runtime/program/source-location.ts'
-import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
+import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
+import type { Contract } from '../../simulator/protocol/contract.ts'
+import type { Body } from '../../simulator/protocol/message.ts'
+import { hasOnlyIntegers, toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Grader } from './grader.ts'
 import { toIntegerGrader } from './integer-grader.ts'
@@ -28,6 +30,11 @@ export type Execution = Readonly<{
 
 /** Maelstrom sends only integers, so nodes that were written for it usually can't parse any other value. */
 export const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
+
+/** Whether the program can take these requests with their values as they are. */
+export function canReceive(bundle: Bundle, contract: Contract, requests: Body[]): boolean {
+  return !selectExecution({ kind: 'built', bundle }).usesStdio || hasOnlyIntegers(contract, requests)
+}
 
 /** How the sandbox runs this program. */
 export function selectExecution(bundled: BundleResult): Execution {

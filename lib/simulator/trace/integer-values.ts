@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
 import type { Contract } from '../protocol/contract.ts'
 import type { Body, Json } from '../protocol/message.ts'
 import type { PlanDraft } from './plan.ts'
@@ -50,6 +51,11 @@ export function mapRequestValues(contract: Contract, request: Body, map: (value:
 
 const toIntegerRequest = (contract: Contract, request: Body) =>
   mapRequestValues(contract, request, toIntegerValue)
+
+/** Whether `toIntegerPlan` would leave these requests as they are. */
+export function hasOnlyIntegers(contract: Contract, requests: Body[]): boolean {
+  return requests.every((request) => isDeepStrictEqual(toIntegerRequest(contract, request), request))
+}
 
 /** Limits a plan to the values that Maelstrom's broadcast and g-set workloads send: non-negative integers. */
 export function toIntegerPlan<Draft extends PlanDraft>(plan: Draft): Draft {

@@ -5,7 +5,6 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import { prepareChallenge } from '../../../lib/playground/challenges/prepare.ts'
 import { playRematch } from '../../../lib/playground/challenges/rematch.ts'
-import { createSimulator } from '../../../lib/playground/challenges/search.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import { bundleOrThrow } from '../../runtime/sandbox/harness.ts'
@@ -30,8 +29,8 @@ describe.each(pairs.flat())('an attack on $id.slug, in $number', ({ task, grader
       ownFile: undefined,
       sandbox,
     })
-    const simulate = createSimulator(sandbox, await bundleOrThrow(file))
-    return playRematch(onGrader, simulate, async ({ slug }) => (slug === id.slug ? solution : undefined))
+    const program = { bundle: await bundleOrThrow(file), sandbox }
+    return playRematch(onGrader, program, async ({ slug }) => (slug === id.slug ? solution : undefined))
   }
 
   it("fails against the task's solution", async () => {
@@ -42,4 +41,15 @@ describe.each(pairs.flat())('an attack on $id.slug, in $number', ({ task, grader
     const result = await rematch(solutionFile(earlier.task), { ...earlier.grader, answers: [id] })
     expect(result).toMatchObject({ task: id.task, verdict: { kind: 'won', symptom: { id: id.slug } } })
   })
+})
+
+it("keeps 4.2's milk from a Maelstrom node, in the challenge and in the rematch", async () => {
+  const ownFile = path.join(import.meta.dirname, '../../programs/stdio/or-set.cjs')
+  const earlier = shippedChallenges.find(({ name }) => name === '4.2 late-tombstone')
+  const later = pairs.flat().find(({ number }) => number === '5.3')
+  assert(earlier && later)
+  const prepared = await prepareChallenge(earlier.challenge, { ...earlier, ownFile, sandbox })
+  expect(prepared).toMatchObject({ program: { kind: 'solution' }, ownResult: { kind: 'needs-strings' } })
+  const program = { bundle: await bundleOrThrow(ownFile), sandbox }
+  expect(await playRematch(later.grader, program, async () => prepared.solution)).toBeUndefined()
 })
