@@ -15,6 +15,7 @@ import { afterMalformedReply } from '../rules/checks/requests/replies.ts'
 import type { Run } from '../rules/checks/run.ts'
 import { selectExecution } from '../rules/grader/execution.ts'
 import type { Grader } from '../rules/grader/grader.ts'
+import { toIntegerGrader } from '../rules/grader/integer-grader.ts'
 import { loadGrader } from '../rules/grader/load-grader.ts'
 import { buildSeededPlan } from '../rules/grader/planned-runs.ts'
 import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
@@ -43,8 +44,12 @@ export type TableRun =
 type ExampleComparison = {
   headings: string[]
   earlierDesign: string
+  baseline: Baseline
   current: string[]
 }
+
+/** The run of the earlier design that has the same seed and values as a run of the example. */
+export type Baseline = { task: Task; seed: number; integersOnly: boolean }
 
 /** Runs the program on the task's example, which the grader must have. It reaches no verdict. */
 export async function runForTable(
@@ -52,12 +57,12 @@ export async function runForTable(
   seed: number,
   sandbox: ProgramRunner,
 ): Promise<TableRun> {
-  const { example } = grader
-  if (example === undefined) throw new Error(`Task ${task.number} has no example.`)
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') return { kind: 'error', error: explainBuildError(bundled.error, file) }
   const execution = selectExecution(bundled)
   const subject = { program: bundled.bundle, grader: execution.adaptGrader(grader), sandbox, execution }
+  const { example, integersOnly = false } = subject.grader
+  if (example === undefined) throw new Error(`Task ${task.number} has no example.`)
   const { run } = await runAndCheck(subject, buildSeededPlan({ name: 'example', plan: example.plan }, seed))
   const error = await explainExit(run, bundled.bundle, { task, file, execution })
   if (error) return { kind: 'error', error }
@@ -69,6 +74,7 @@ export async function runForTable(
   const comparison = {
     headings: metrics.map(({ heading }) => heading),
     earlierDesign,
+    baseline: { task, seed, integersOnly },
     current: metrics.map(({ measure }) => measure(run)),
   }
   const table = buildExampleHistory(network, example.table ?? {}, findBrokenRule(subject.grader, run))
@@ -85,11 +91,11 @@ export async function runForTable(
 
 /** The example's metrics for the problem's design. Only a table's ending needs them, so its first row doesn't wait. */
 export async function measureEarlierDesign(
-  task: Task,
-  seed: number,
+  { task, seed, integersOnly }: Baseline,
   sandbox: ProgramRunner,
 ): Promise<string[]> {
-  const { example, problem } = await loadGrader(findPackageRoot(), task)
+  const grader = await loadGrader(findPackageRoot(), task)
+  const { example, problem } = integersOnly ? toIntegerGrader(grader) : grader
   if (example === undefined || problem === undefined) return []
   const run = await runProblemDesign(task, problem, seed, sandbox)
   return example.metrics.map(({ measure }) => measure(run))

@@ -40,6 +40,18 @@ it('gives a screen reader the table in sentences', async () => {
   expect(await expectSuccess('table 4.2', { cwd: createTempDir(), env })).toContain('At 100 ms, add x at n1.')
 })
 
+it.each([
+  ['4.1', /with only 7\..* 7 8 9 +merge 7 at n3.*of merging +9\n +Your program +7, 8, 9\n/s],
+  ['4.2', /while 7 is removed.* · +add 7 at n1.*7 came back.*from a G-Set +yes +7\n/s],
+  ['5.3', /adds 42 again.* · +add 42 at n1.*Your program +42\n/s],
+])('names the same short integers throughout %s, for a Maelstrom node', async (task, table) => {
+  const cwd = createTempDir()
+  copyFileSync(path.join(import.meta.dirname, '../programs/stdio/or-set.cjs'), path.join(cwd, 'node.cjs'))
+  const output = await expectSuccess(`table ${task} --file node.cjs`, { cwd })
+  expect(output).toMatch(table)
+  expect(output).not.toMatch(/\d{5}|"|milk|\bx\b/)
+})
+
 it('shows another run for another seed', async () => {
   const cwd = createTempDir()
   expect(await expectSuccess('table 2.1 --seed 2', { cwd })).not.toBe(

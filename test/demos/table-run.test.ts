@@ -23,8 +23,9 @@ it("counts a flood's copies, beside a tree's messages", async () => {
   expect(sum(table.rows.at(-1)?.cells.map(({ copies }) => copies) ?? [])).toBe(16)
   expect(table.rows.find(({ cells }) => cells.every(({ entries }) => entries.length === 1))?.at).toBe(140)
   // From n9, the farthest node is 6 hops away in the tree, and 4 in the grid.
-  expect((await runProgram('1.2')).comparison.current).toEqual(['8', '60 ms'])
-  const earlier = await measureEarlierDesign(resolveTask('1.2', { cwd: root }), 1, openSandbox(1))
+  const { comparison } = await runProgram('1.2')
+  expect(comparison.current).toEqual(['8', '60 ms'])
+  const earlier = await measureEarlierDesign(comparison.baseline, openSandbox(1))
   expect(earlier).toEqual(['16', '40 ms'])
 })
 

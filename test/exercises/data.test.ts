@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { toIntegerGrader } from '../../lib/rules/grader/integer-grader.ts'
@@ -66,3 +66,16 @@ describe.each(
     expect(values.filter((value) => value !== Math.abs(Number(value) | 0))).toEqual([])
   })
 })
+
+it.each(graders.filter(({ grader }) => grader.example))(
+  "$task's example has short integers for a Maelstrom node",
+  ({ grader }) => {
+    const { example, problem } = toIntegerGrader(grader)
+    assert(example && problem && grader.example)
+    if (!hasValueFields(grader.contract)) return expect(example).toBe(grader.example)
+    const values = listPlanValues(example.plan())
+    expect(values.filter((value) => typeof value !== 'number' || value > 99)).toEqual([])
+    expect(new Set(values).size).toBe(new Set(listPlanValues(grader.example.plan())).size)
+    expect(listPlanValues(problem.plan(createRng(1, 'plan')))).toEqual(values)
+  },
+)

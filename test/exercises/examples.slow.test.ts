@@ -82,7 +82,7 @@ describe.each(graded.filter(({ grader }) => grader.replicas))(
       expect(
         listEvents(buildExampleHistory(buildNetworkView(earlier.trace), example.table ?? {})),
       ).not.toEqual(listEvents(table))
-      expect(await measureEarlierDesign(task, 1, sandbox)).not.toEqual(comparison.current)
+      expect(await measureEarlierDesign(comparison.baseline, sandbox)).not.toEqual(comparison.current)
     })
 
     it('marks no correct program, and shows what its clients would read', async () => {

@@ -1,3 +1,5 @@
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { calculateFanout } from '../../lib/demos/fanout/calculate.ts'
 import { runGossip } from '../../lib/demos/fanout/gossip-run.ts'
 import type { ProblemRun } from '../../lib/grading/lesson/run-problem.ts'
@@ -27,6 +29,14 @@ export const debrief: Debrief = {
 }
 
 export const debriefedReport: Report = { ...passedReport, debrief }
+
+/** The figures that end an example's table. */
+export const comparison = {
+  headings: ['messages'],
+  earlierDesign: 'Earlier',
+  baseline: { task: requireTask(loadTrack(), '1.1', ''), seed: 1, integersOnly: false },
+  current: ['2'],
+}
 
 /** In-memory services. Tests override the ones they exercise. */
 export function fakeServices(

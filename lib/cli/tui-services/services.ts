@@ -80,9 +80,9 @@ export function createServices(
       const nearestTask = await findTaskWithTable(request.task)
       return nearestTask === request.task ? loadTable(request, runner) : { nearestTask }
     },
-    async measureEarlierDesign({ task, seed }, signal) {
+    async measureEarlierDesign(baseline, signal) {
       const runner = getSandbox().reserve(signal, { isUrgent: true })
-      return (await import('../../demos/table-run.ts')).measureEarlierDesign(task, seed, runner)
+      return (await import('../../demos/table-run.ts')).measureEarlierDesign(baseline, runner)
     },
     readHints: (task) => readTaskHints(task, findTaskLanguage(workspace, task)),
     getFile: (task) => findProgramFile(workspace, task),

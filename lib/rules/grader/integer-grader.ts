@@ -1,14 +1,15 @@
 import { capitalize } from '../../common/format.ts'
-import { hasValueFields, toIntegerPlan } from '../../simulator/trace/integer-values.ts'
+import { hasValueFields, mapRequestValues, toIntegerPlan } from '../../simulator/trace/integer-values.ts'
+import type { PlanDraft } from '../../simulator/trace/plan.ts'
 import { holds } from '../checks/finding.ts'
 import type { Check, Grader } from './grader.ts'
 
-/** Makes every scenario use integer values. Applying it twice changes nothing. */
+/** Makes every scenario and the example use integer values. Applying it twice changes nothing. */
 export function toIntegerGrader(grader: Grader): Grader {
   const { contract, scenarios, checks } = grader
   if (!hasValueFields(contract)) return grader
   return {
-    ...grader,
+    ...toIntegerExample(grader),
     scenarios: scenarios.map((scenario) => ({
       ...scenario,
       plan: (rng, run) => toIntegerPlan(scenario.plan(rng, run)),
@@ -18,6 +19,25 @@ export function toIntegerGrader(grader: Grader): Grader {
     checks: checks.map((check) =>
       check.modes.includes('long-strings') ? { ...check, evaluate: () => holds } : check,
     ),
+  }
+}
+
+/** The problem gets the same integers, because it's the example's baseline. */
+function toIntegerExample(grader: Grader): Grader {
+  const { example, problem } = grader
+  if (example?.withIntegers === undefined) return grader
+  const { values, ...texts } = example.withIntegers
+  const replaceValues = (plan: PlanDraft): PlanDraft => ({
+    ...plan,
+    operations: plan.operations.map((operation) => ({
+      ...operation,
+      body: mapRequestValues(plan.contract, operation.body, (value) => values[String(value)] ?? value),
+    })),
+  })
+  return {
+    ...grader,
+    example: { ...example, ...texts, plan: () => replaceValues(example.plan()) },
+    ...(problem && { problem: { ...problem, plan: (rng) => replaceValues(problem.plan(rng)) } }),
   }
 }
 

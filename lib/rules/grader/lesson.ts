@@ -45,6 +45,11 @@ export type Example = {
   earlierDesign: string
   /** The figures that the table ends with. Each is measured on both designs. */
   metrics: ExampleMetric[]
+  /**
+   * A Maelstrom node can broadcast or add only integers. If the plan has strings, this gives each a short integer, and
+   * rewords the texts that name them.
+   */
+  withIntegers?: { values: Record<string, number>; setup: string; metrics?: ExampleMetric[] }
 }
 
 export type ExampleMetric = { heading: string; measure(run: Run): string }

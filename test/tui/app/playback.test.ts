@@ -10,7 +10,7 @@ import { lwwSlot } from '../../../lib/tui/screens/lww/state.ts'
 import { playSlot } from '../../../lib/tui/screens/playground/reduce.ts'
 import { getRun } from '../../../lib/tui/screens/run/slot.ts'
 import { tableSlot } from '../../../lib/tui/screens/table/state.ts'
-import { manualClock, ringTrace } from '../fakes.ts'
+import { comparison, manualClock, ringTrace } from '../fakes.ts'
 import { playground } from '../flood-playground.ts'
 import { flushPromises, startSession } from '../start-session.ts'
 
@@ -23,7 +23,7 @@ const runTable: TuiServices['runTable'] = async () => ({
     network,
     setup: 'One value.',
     table: buildExampleHistory(network, {}, undefined),
-    comparison: { headings: ['messages'], earlierDesign: 'Earlier', current: ['2'] },
+    comparison,
   },
 })
 

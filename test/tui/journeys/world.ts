@@ -157,8 +157,8 @@ export async function createWorlds() {
         return (await replay(events, undefined, onEvent, signal)).report
       },
       runProblem: (task) => once(['problem', task.number], () => real.runProblem(task)),
-      measureEarlierDesign: (request) =>
-        once(['earlier', request.task.number], () => real.measureEarlierDesign(request, never)),
+      measureEarlierDesign: (baseline) =>
+        once(['earlier', baseline.task.number], () => real.measureEarlierDesign(baseline, never)),
       runTable: (request) =>
         once(['table', request.isReference, readProgram(request.task)], () => real.runTable(request, never)),
       findCurrentFailure: (...args) => watchWork(real.findCurrentFailure(...args)),

@@ -23,6 +23,10 @@ export const example: Example = {
   checks: ['grow-only'],
   earlierDesign: 'Replacing instead of merging',
   metrics: [finalRead],
+  withIntegers: {
+    values: { a: 7, b: 8, c: 9 },
+    setup: 'Each node gets a different element. Later, n3 merges a stale set with only 7.',
+  },
 }
 
 export const problem: Problem = {

@@ -27,6 +27,11 @@ export const example: Example = {
   checks: ['stays-removed'],
   earlierDesign: 'Deleting from a G-Set',
   metrics: [resurrections, finalRead],
+  withIntegers: {
+    values: { x: 7 },
+    setup: 'n3 is cut off while 7 is removed. Then a client adds 7 again at n3, and later at n1.',
+    metrics: [{ ...resurrections, heading: '7 came back' }, finalRead],
+  },
 }
 
 export const problem: Problem = {

@@ -5,9 +5,11 @@ import { finalRead } from '../../../shared/metrics.ts'
 import { addRequest as add, removeRequest as remove } from '../../../shared/sets.ts'
 import { contract } from './checks.ts'
 
+const describeSetup = (element: string): string =>
+  `During a partition, n2 adds ${element} again, and then n1 removes it. After each update, the table shows the first message from that node that gets through.`
+
 export const example: Example = {
-  setup:
-    'During a partition, n2 adds milk again, and then n1 removes it. After each update, the table shows the first message from that node that gets through.',
+  setup: describeSetup('milk'),
   solutionNote: "The tag n1#1 names n1's first add.",
   plan: () =>
     definePlans({ ...replicaDefaults, contract })({
@@ -25,6 +27,7 @@ export const example: Example = {
   table: { pickMessages: listMessagesAfterUpdates },
   earlierDesign: '2P-Set (4.2)',
   metrics: [finalRead],
+  withIntegers: { values: { milk: 42 }, setup: describeSetup('42') },
 }
 
 export const problem: Problem = {

@@ -38,7 +38,8 @@ export async function run(invocation: TableInvocation): Promise<number> {
 
   const { program, run: result } = loaded
   if (submission && options.file === undefined) announceProgram(submission, context)
-  const earlier = result.kind === 'finished' ? await measureEarlierDesign(task, seed, sandbox) : []
+  const earlier =
+    result.kind === 'finished' ? await measureEarlierDesign(result.comparison.baseline, sandbox) : []
   const style = isScreenReader ? { ...context.style, symbols: screenReaderSymbols } : context.style
   context.print(
     ...wrap(style.paint('title', `${task.number} ${task.title}`), style.width),

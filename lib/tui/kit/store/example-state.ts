@@ -1,4 +1,5 @@
 import type { History } from '../../../analysis/history/history.ts'
+import type { Baseline } from '../../../demos/table-run.ts'
 import { listCaptions } from '../../../render/pictures/history/captions.ts'
 import { createSlideshow, type Playback } from '../../../render/viewer/playback.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
@@ -36,8 +37,12 @@ export function playExample(loaded: LoadedTable): ExampleState {
 }
 
 /** The earlier design runs once the first row has been shown, so that it doesn't delay that row. */
-export function needsEarlierDesign({ playback, earlier }: ExampleState, isScreenReader: boolean): boolean {
-  return playback !== undefined && earlier === undefined && (playback.at >= 1 || isScreenReader)
+export function findDueBaseline(
+  { result, playback, earlier }: ExampleState,
+  isScreenReader: boolean,
+): Baseline | undefined {
+  if (result?.kind !== 'loaded' || result.run.kind !== 'finished' || earlier !== undefined) return undefined
+  return isScreenReader || (playback?.at ?? 0) >= 1 ? result.run.comparison.baseline : undefined
 }
 
 /** The run at the table's position. The clock keeps moving between rows, because one row can span many events. */

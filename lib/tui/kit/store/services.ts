@@ -15,7 +15,7 @@ import type { FanoutQuery, FanoutResults } from '../../../demos/fanout/calculate
 import type { GossipRun } from '../../../demos/fanout/gossip-run.ts'
 import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
-import type { TableProgram, TableRun } from '../../../demos/table-run.ts'
+import type { Baseline, TableProgram, TableRun } from '../../../demos/table-run.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
 import type { Ending } from '../../../render/print/ending-text.ts'
 import type { LoadedProblem } from '../../../render/print/task-overview.ts'
@@ -43,7 +43,7 @@ export type TuiServices = {
   /** Runs the task's example. Rejects soon after `signal` aborts. */
   runTable(request: TableRequest, signal: AbortSignal): Promise<LoadedTable | GossipTable | MissingTable>
   /** The figures that a table's ending compares the program with. */
-  measureEarlierDesign(request: TableRequest, signal: AbortSignal): Promise<string[]>
+  measureEarlierDesign(baseline: Baseline, signal: AbortSignal): Promise<string[]>
   /** The task's saved result, if it has a failing run of the program that is now in `file`. */
   findCurrentFailure(task: Task, file: string): Promise<SavedResult | undefined>
   calculateFanout(query: FanoutQuery, signal: AbortSignal): Promise<FanoutResults>

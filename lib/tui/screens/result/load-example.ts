@@ -1,6 +1,7 @@
 import { defaultSeed } from '../../../course/track/default-seed.ts'
+import type { Baseline } from '../../../demos/table-run.ts'
 import type { Report } from '../../../report/report.ts'
-import { type ExampleState, needsEarlierDesign, playExample } from '../../kit/store/example-state.ts'
+import { type ExampleState, findDueBaseline, playExample } from '../../kit/store/example-state.ts'
 import type { TableRequest } from '../../kit/store/services.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
 import { getShownExample } from '../run/display.ts'
@@ -13,10 +14,9 @@ import { resultSlot, showsRun } from './state.ts'
 export function createExampleLoaders({ services, dispatch, getState, notify }: AppStore) {
   const unavailable = sendToRun({ kind: 'example-unavailable' })
 
-  function findReport(isDue: (example: ExampleState) => boolean) {
-    const run = getRun(getState())
-    const example = showsRun(getState()) && getShownExample(run)
-    return example && isDue(example) && getReport(run)
+  function findDue<Job>(select: (example: ExampleState) => Job) {
+    const example = showsRun(getState()) && getShownExample(getRun(getState()))
+    return example && select(example)
   }
 
   function createRequest({ file }: Report): TableRequest {
@@ -37,9 +37,9 @@ export function createExampleLoaders({ services, dispatch, getState, notify }: A
     )
   }
 
-  async function loadEarlierDesign(report: Report, signal: AbortSignal): Promise<void> {
+  async function loadEarlierDesign(baseline: Baseline, signal: AbortSignal): Promise<void> {
     try {
-      const earlier = await services.measureEarlierDesign(createRequest(report), signal)
+      const earlier = await services.measureEarlierDesign(baseline, signal)
       if (!signal.aborted) dispatch(sendToRun({ kind: 'example-loaded', loaded: { earlier } }))
     } catch (error) {
       if (!signal.aborted) notify(formatError(error))
@@ -47,9 +47,12 @@ export function createExampleLoaders({ services, dispatch, getState, notify }: A
   }
 
   return [
-    createEffect(() => findReport(({ result }) => result === undefined), loadExample),
     createEffect(
-      () => findReport((example) => needsEarlierDesign(example, getState().isScreenReader)),
+      () => findDue(({ result }) => result === undefined && getReport(getRun(getState()))),
+      loadExample,
+    ),
+    createEffect(
+      () => findDue((example) => findDueBaseline(example, getState().isScreenReader)),
       loadEarlierDesign,
     ),
   ]

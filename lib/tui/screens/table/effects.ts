@@ -1,6 +1,6 @@
 import { runGossip } from '../../../demos/fanout/gossip-run.ts'
 import type { SavedResult } from '../../../submission/load-runs.ts'
-import { needsEarlierDesign } from '../../kit/store/example-state.ts'
+import { findDueBaseline } from '../../kit/store/example-state.ts'
 import { type AppStore, createEffect, formatError, stopOnAbort, tickWhile } from '../../kit/store/store.ts'
 import { openGossip } from '../gossip/state.ts'
 import { restoreRun } from '../run/reduce.ts'
@@ -38,11 +38,11 @@ export function createEarlierDesignLoader({ services, dispatch, getState, notify
   return createEffect(
     () => {
       const table = tableSlot.find(getState())
-      return table && needsEarlierDesign(table, getState().isScreenReader) && table.request
+      return table && findDueBaseline(table, getState().isScreenReader)
     },
-    async (request, signal) => {
+    async (baseline, signal) => {
       try {
-        const earlier = await services.measureEarlierDesign(request, signal)
+        const earlier = await services.measureEarlierDesign(baseline, signal)
         if (!signal.aborted) dispatch(tableSlot.set({ earlier }))
       } catch (error) {
         if (!signal.aborted) notify(formatError(error))

@@ -36,7 +36,7 @@ export function openTable(request: TableRequest): TableState {
 }
 
 export function showTableRun(table: TableState, loaded: LoadedTable): TableState {
-  return { ...table, isDue: false, ...playExample(loaded) }
+  return { ...table, isDue: false, earlier: undefined, ...playExample(loaded) }
 }
 
 function reduceTable(playback: TablePlayback, action: TableAction): TablePlayback {

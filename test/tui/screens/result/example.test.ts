@@ -6,7 +6,7 @@ import { getCurrentViewer, getDisplay } from '../../../../lib/tui/screens/run/di
 import type { RunState } from '../../../../lib/tui/screens/run/state.ts'
 import { broadcast, floodTrace, ring } from '../../../render/flood.ts'
 import { violatedReport } from '../../../render/reports.ts'
-import { debriefedReport, gradeAs, manualClock } from '../../fakes.ts'
+import { comparison, debriefedReport, gradeAs, manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { flushPromises, inspect, startGraded } from '../../start-session.ts'
 
@@ -21,7 +21,7 @@ const createTable = (programHash = debriefedReport.programHash): LoadedTable => 
     network,
     setup: 'Two values.',
     table: buildExampleHistory(network, {}, undefined),
-    comparison: { headings: ['messages'], earlierDesign: 'Earlier', current: ['2'] },
+    comparison,
   },
 })
 

@@ -6,7 +6,7 @@ import type { TableRun } from '../../../../lib/demos/table-run.ts'
 import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
 import { broadcast, floodTrace, ring } from '../../../render/flood.ts'
 import { violatedReport } from '../../../render/reports.ts'
-import { manualClock } from '../../fakes.ts'
+import { comparison, manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { flushPromises, inspect, startSession } from '../../start-session.ts'
 
@@ -18,7 +18,7 @@ const run: TableRun = {
   network,
   setup: 'Two values.',
   table: buildExampleHistory(network, {}, undefined),
-  comparison: { headings: ['messages'], earlierDesign: 'Earlier', current: ['2'] },
+  comparison,
 }
 const runTable: TuiServices['runTable'] = async ({ isReference }) => ({
   program: { kind: isReference ? 'reference' : 'own', file: '/a.ts' },
@@ -57,6 +57,22 @@ it('reveals a row at a time, and then an ending that is not a pass', async () =>
   expect(await press('space')).toBe(first)
   expect(await press('right', 'right', 'left')).toMatch(/row 2 of.*space play/s)
   expect(await press('tab', 'home')).toMatch(/\[Network\].*at 100 ms/s)
+})
+
+it('measures the baseline again for a program that gets other values', async () => {
+  const { press } = await renderApp({
+    clock: manualClock(),
+    async runTable({ isReference }) {
+      const baseline = { ...comparison.baseline, integersOnly: !isReference }
+      return {
+        program: { kind: isReference ? 'reference' : 'own', file: '/main.go' },
+        run: { ...run, comparison: { ...comparison, baseline } },
+      }
+    },
+    measureEarlierDesign: async ({ integersOnly }) => [integersOnly ? '42' : 'milk'],
+  })
+  expect(await press('w', 'end')).toMatch(/Earlier +42/)
+  expect(await press('o', 'end')).toMatch(/Earlier +milk/)
 })
 
 it("shows a prediction's answer only at the end of our solution's run", async () => {
