@@ -6,6 +6,7 @@ import pMap from 'p-map'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
+import { compareResults } from './gradebook/policy.ts'
 import type { SubmittedFile } from './intake/inventory.ts'
 import { type ClassSubmission, listUnusedFiles } from './intake/submissions.ts'
 import { readBounded, submissionLimits } from './isolation/files.ts'
@@ -52,9 +53,9 @@ export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Pro
         yield async () => {
           const intake = await opening
           const submission = intake.submissions[index] as ClassSubmission
-          const { inputs = [], outcome } = await gradeAndSave(learner, submission, job)
-          hasBroken ||= outcome.kind === 'broke'
-          inputLists.push(inputs)
+          const results = await gradeAndSave(learner, submission, job)
+          hasBroken ||= results.some(({ outcome }) => outcome.kind === 'broke')
+          inputLists.push(results.flatMap(({ inputs = [] }) => inputs))
           if (inputLists.length < taskCount) return
           // If a list was cut short, any file may have been used.
           const isIncomplete = inputLists.some(({ length }) => length >= maxRecordedInputs)
@@ -76,27 +77,35 @@ async function gradeAndSave(
   { id, source, isLate }: PlannedLearner,
   submission: ClassSubmission,
   job: ClassJob,
-): Promise<Result> {
+): Promise<Result[]> {
   const { version, isolation, tasks } = job.manifest
   const { number: task, title } = submission.task
   const { seed } = tasks.find((other) => other.task === task) as ClassTask
   const run = { seed, version, isolation }
   const earlier = job.report.readAttempts({ learner: id, task })
-  const result = await gradeSubmission(submission, earlier, run, job).catch(describeFailure)
+  const results: Result[] = []
+  if (submission.kind === 'program')
+    for (const program of submission.programs)
+      results.push(await gradeProgram({ ...submission, program }, earlier, run, job).catch(describeFailure))
+  else results.push({ outcome: { kind: submission.kind, why: submission.why } })
   // Ctrl-C kills the workers, which must not count against the learner.
   job.signal.throwIfAborted()
-  const {
-    inputs,
-    outcome,
-    filesHash = outcome.kind,
-    submissionHash = filesHash,
-    loadedFiles,
-    contentHashes,
-  } = result
-  const files = { filesHash, submissionHash, loadedFiles, contentHashes, intake: submission.intake }
-  job.report.addAttempt({ learner: id, task, title, source, ...run, isLate, ...files, inputs, outcome })
+  const attempts = results.map((result) => {
+    const {
+      inputs,
+      outcome,
+      filesHash = outcome.kind,
+      submissionHash = filesHash,
+      loadedFiles,
+      contentHashes,
+    } = result
+    const files = { filesHash, submissionHash, loadedFiles, contentHashes, intake: submission.intake }
+    return { learner: id, task, title, source, ...run, isLate, ...files, inputs, outcome }
+  })
+  // A later attempt supersedes one that has no grade, so the best is saved last.
+  for (const attempt of attempts.sort((a, b) => compareResults(b, a))) job.report.addAttempt(attempt)
   job.onProgress()
-  return result
+  return results
 }
 
 /** One for each core, if memory allows. With at least two, a slow submission doesn't hold up the others. */
@@ -110,14 +119,12 @@ type Result = Pick<ClassAttempt, 'outcome' | 'inputs'> & Partial<AttemptFiles>
 /** A saved grade is reused only if these are the same in this run. */
 const runSettings = ['seed', 'version', 'isolation'] as const
 
-async function gradeSubmission(
-  submission: ClassSubmission,
+async function gradeProgram(
+  { learner, task, program }: Pick<ClassSubmission, 'learner' | 'task'> & { program: SubmittedFile },
   earlier: ClassAttempt[],
   run: Pick<ClassAttempt, (typeof runSettings)[number]>,
   job: ClassJob,
 ): Promise<Result> {
-  if (submission.kind !== 'program') return { outcome: { kind: submission.kind, why: submission.why } }
-  const { learner, task, program } = submission
   const { root } = program
   const path = shortenPath(program.path)
   const skip = (kind: 'missing' | 'refused' | 'needs-go', why: string) => ({
@@ -159,9 +166,8 @@ async function gradeSubmission(
       }
     const loaded = new Set([file, ...result.inputs])
     const isInput = (other: SubmittedFile) =>
-      file.endsWith('.go')
-        ? other.root === root && goInput.test(other.name)
-        : loaded.has(relative(root, other.file))
+      loaded.has(relative(root, other.file)) ||
+      (file.endsWith('.go') && other.root === root && goModuleFile.test(other.name))
     const inputs = new Set([program.path, ...learner.files.filter(isInput).map((input) => input.path)])
     return {
       // A failed build may have stopped before it loaded every file.
@@ -228,4 +234,4 @@ function describeFailure(error: unknown): Result {
   return { outcome: { kind: 'broke', why: `The workbench failed, so this isn't a grade: ${summary}` } }
 }
 
-const goInput = /(?<!_test)\.go$|\bgo\.(mod|sum)$/
+const goModuleFile = /\bgo\.(mod|sum)$/

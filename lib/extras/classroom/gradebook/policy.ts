@@ -81,7 +81,8 @@ function placesFile(later: ClassAttempt, earlier: ClassAttempt): boolean {
 /** A submission without a grade beats a failure, because it may be correct. */
 const bestFirst = ['passed', 'ungraded', 'failed', 'missing']
 
-function compareResults(a: ClassRecord, b: ClassRecord): number {
+/** Sorts the better result first. */
+export function compareResults(a: ClassRecord, b: ClassRecord): number {
   const rank = (record: ClassRecord) => bestFirst.indexOf(classifyStanding(toStanding(record)))
   return (
     rank(a) - rank(b) ||

@@ -1,11 +1,12 @@
 import { posix } from 'node:path'
 import { findTaskByName } from '../../../course/track/find.ts'
-import type { Track } from '../../../course/track/load.ts'
+import { allTasks, type Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { describeUnsupported, isDocument } from '../records/unsupported.ts'
 import { isProgram, isZip, type NamedFile, type SubmittedFile, stripExtension } from './inventory.ts'
 import type { LearnerFiles } from './learner-files.ts'
 import type { SourceReader } from './source-reader.ts'
+import { findGoHelpers, getGoFolderName } from './workspace-layout.ts'
 
 /** placed: some task's program. module: imported by one. other: not a program. unplaced: needs the teacher's attention. */
 export type FileRole = 'placed' | 'stub' | 'module' | 'other' | 'unplaced'
@@ -18,7 +19,7 @@ export function assignRoles(
   reader: SourceReader,
 ): Map<NamedFile, FileRole> {
   const placedPaths = new Set(placed.map(({ path }) => path))
-  const modules = findModules(placed, files, reader)
+  const modules = findModules([...placed, ...findGoHelpers(files, track, reader)], files, reader)
   const isWork = (file: NamedFile, isSetAside: boolean) => {
     const { name } = file
     if (isZip(name) || (!isSetAside && describeUnsupported(name))) return true
@@ -91,5 +92,5 @@ export function restoreName(path: string): string {
 /** The task that the last part of a path is named after. */
 export function matchTask(path: string, track: Track): Task | undefined {
   const name = stripExtension(posix.basename(path)).replaceAll(/[_ ]/g, '-')
-  return findTaskByName(track, name)
+  return findTaskByName(track, name) ?? allTasks(track).find((task) => getGoFolderName(task) === name)
 }

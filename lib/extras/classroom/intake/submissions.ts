@@ -1,6 +1,6 @@
 import { dirname, posix } from 'node:path'
 import { groupBy } from '../../../common/collections.ts'
-import { isPathOf } from '../../../course/track/find.ts'
+import { getLanguage } from '../../../course/track/languages.ts'
 import { allTasks, type Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { ClassAttempt } from '../records/records.ts'
@@ -21,6 +21,7 @@ import {
 import { isProgram, type NamedFile, type SubmittedFile, stripExtension } from './inventory.ts'
 import type { LearnerFiles } from './learner-files.ts'
 import { SourceReader } from './source-reader.ts'
+import { findGoHelpers, hasWorkspacePath } from './workspace-layout.ts'
 
 /** A learner's program for a task, or the reason there is none to grade. */
 export type ClassSubmission = { learner: LearnerFiles; task: Task } & Decision
@@ -28,7 +29,8 @@ export type ClassSubmission = { learner: LearnerFiles; task: Task } & Decision
 /** One submission for each task, and the role of each file. */
 export type Intake = { files: LearnerFiles; submissions: ClassSubmission[]; roles: Map<NamedFile, FileRole> }
 
-type Selection = { kind: 'program'; program: SubmittedFile } | { kind: 'missing' | 'refused'; why: string }
+/** A task has several `programs` only if a workspace answers it in several languages. */
+type Selection = { kind: 'program'; programs: SubmittedFile[] } | { kind: 'missing' | 'refused'; why: string }
 
 /** A selection, with what the teacher should know about it. */
 type Decision = Selection & Pick<ClassAttempt, 'intake'>
@@ -88,12 +90,15 @@ export function selectSubmissions(
 
   /** Keeps the selection, unless the program's source is in doubt or another file is as likely. */
   function reviewSelection(task: Task, selection: Selection): Decision {
-    const program = selection.kind === 'program' ? selection.program : undefined
-    const sourceDoubt = program && findSourceDoubt(program, learner.files, reader)
+    const programs = listPrograms(selection)
+    const doubts = programs.flatMap((program) => findSourceDoubt(program, learner.files, reader) ?? [])
+    const sourceDoubt = doubts.find(({ affects }) => affects === 'any-result') ?? doubts[0]
     if (sourceDoubt?.affects === 'any-result') return { kind: 'refused', why: sourceDoubt.why }
     if (learner.mapped?.has(task)) return { ...selection, intake: sourceDoubt && { doubt: sourceDoubt.why } }
-    const alternatives = program ? listAlternatives(program, contenders, task, track, reader) : []
-    if (program && alternatives.length > 0) return refuseToChoose([program, ...alternatives])
+    const alternatives = programs.flatMap((program) =>
+      listAlternatives(program, contenders, task, track, reader),
+    )
+    if (alternatives.length > 0) return refuseToChoose([...programs, ...new Set(alternatives)])
     return { ...selection, intake: { doubt: sourceDoubt?.why ?? describeDoubt(task, findRival(task)) } }
   }
 
@@ -142,14 +147,15 @@ function placePrograms(
   track: Track,
   reader: SourceReader,
 ): Map<Task, Selection> {
+  const helpers = findGoHelpers(learner.files, track, reader)
   const programs = learner.files
     .filter(({ name, isAlias }) => isProgram(name) && !isAlias && !findRepairedTask(name))
-    .filter((file) => !reader.inspect(file).isStub && !isTooling(file, reader))
+    .filter((file) => !helpers.has(file) && !reader.inspect(file).isStub && !isTooling(file, reader))
   const byTask = groupBy(programs, ({ name }) => matchFileOrFolder(name, track))
   const selections = new Map<Task, Selection>()
   const place = (task: Task, candidates: SubmittedFile[] = []) => {
     const fitting = candidates.filter((file) => (matchTask(restoreName(file.name), track) ?? task) === task)
-    const selection = select(learner.mapped?.get(task) ?? fitting, track, reader)
+    const selection = selectInEachLanguage(learner.mapped?.get(task) ?? fitting, task, track, reader)
     if (selection) selections.set(task, selection)
   }
   for (const task of allTasks(track)) place(task, byTask.get(task))
@@ -162,9 +168,26 @@ function placePrograms(
 }
 
 function listPlaced(selections: Map<Task, Selection>): SubmittedFile[] {
-  return [...selections.values()].flatMap((selection) =>
-    selection.kind === 'program' ? selection.program : [],
-  )
+  return [...selections.values()].flatMap(listPrograms)
+}
+
+function listPrograms(selection: Selection): SubmittedFile[] {
+  return selection.kind === 'program' ? selection.programs : []
+}
+
+/** A workspace has a place for the task in each language. A learner who edited both has made two attempts. */
+function selectInEachLanguage(
+  candidates: SubmittedFile[],
+  task: Task,
+  track: Track,
+  reader: SourceReader,
+): Selection | undefined {
+  const inWorkspace = candidates.filter((file) => hasWorkspacePath(file, task))
+  const byLanguage = groupBy(inWorkspace, ({ name }) => getLanguage(name))
+  if (byLanguage.size < 2) return select(candidates, track, reader)
+  const selections = [...byLanguage.values()].flatMap((files) => select(files, track, reader) ?? [])
+  const refusal = selections.find(({ kind }) => kind !== 'program')
+  return refusal ?? { kind: 'program', programs: selections.flatMap(listPrograms) }
 }
 
 function select(candidates: SubmittedFile[], track: Track, reader: SourceReader): Selection | undefined {
@@ -182,7 +205,9 @@ function select(candidates: SubmittedFile[], track: Track, reader: SourceReader)
   if (program === undefined) return undefined
   const problem = describeUnsupported(program.name)
   if (problem) return { kind: 'refused', why: `${shortenPath(program.path)} ${problem}` }
-  return otherMatches.length === 0 ? { kind: 'program', program } : refuseToChoose([program, ...otherMatches])
+  return otherMatches.length === 0
+    ? { kind: 'program', programs: [program] }
+    : refuseToChoose([program, ...otherMatches])
 }
 
 /** Whether a file could be a whole answer in any language, unlike a helper, a backup or a challenge's program. */
@@ -194,7 +219,7 @@ function isContender(file: SubmittedFile, reader: SourceReader): boolean {
 
 /**
  * The files that the learner may have meant instead of `program`. Even a pass can't settle that, because the program may
- * be a starter's example. Only the two paths that we tell learners to use outrank a file that names no task, or
+ * be a starter's example. Only the paths that we tell learners to use outrank a file that names no task, or
  * an unchanged stub at one of those paths.
  */
 function listAlternatives(
@@ -215,9 +240,10 @@ function listAlternatives(
   })
 }
 
-function hasExpectedPath({ name, file, root }: SubmittedFile, task: Task): boolean {
-  const stem = stripExtension(name)
-  return isPathOf(task, stem) || (posix.basename(stem) === task.number && dirname(file) === root)
+function hasExpectedPath(program: SubmittedFile, task: Task): boolean {
+  const { name, file, root } = program
+  const isNamedByNumber = posix.basename(stripExtension(name)) === task.number && dirname(file) === root
+  return isNamedByNumber || hasWorkspacePath(program, task)
 }
 
 function refuseToChoose(candidates: SubmittedFile[]): Selection {
