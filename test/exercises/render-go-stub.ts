@@ -51,7 +51,7 @@ export function renderGoStub({ number, title }: Task, grader: Grader, stub: stri
   const hasPeers = grader.replicas !== undefined || stub.includes('node.every(')
   const picksPeers = stub.includes('function pickPeers')
   const handlers = [...stub.matchAll(/^ {2}node\.on\('(\w+)'.*(?:\n {4}.*)*/gm)]
-    .map(([code, type = '']) => renderHandler(type, grader, code))
+    .map(([code, type = '']) => renderHandler(type, grader, findTodo(type, code, grader)))
     .join('\n\n')
   const imports = [handlers.includes('json.') && 'encoding/json', 'log', picksPeers && 'math/rand']
   // The node API ignores a `topology` that has no handler, so a task may send one that it doesn't declare.
@@ -122,11 +122,24 @@ func pickPeers(n *maelstrom.Node, count int) []string {
 }
 `
 
-/** `code` is the TypeScript stub's handler. */
-function renderHandler(type: string, { contract, replySchemas }: Grader, code: string): string {
+/** The text of a handler's "Not written yet" error, if it has one. `code` is the TypeScript stub's handler. */
+function findTodo(
+  type: string,
+  code: string,
+  { writeType, expectedStubFailure }: Grader,
+): string | undefined {
+  const [, todo] = /Not written yet: (.*?\.)['`]/.exec(code.replace(/['`] \+\s+['`]/g, '')) ?? []
+  // The TypeScript stub's variables don't exist here.
+  if (todo !== undefined && !todo.includes('${')) return todo
+  // Nor do its working parts, and a stub must not acknowledge a write that it drops.
+  const isSupplied = type === writeType || expectedStubFailure !== undefined
+  return todo !== undefined || isSupplied ? `handle ${type}.` : undefined
+}
+
+function renderHandler(type: string, { contract, replySchemas }: Grader, todo: string | undefined): string {
   const schema = replySchemas[type]
   const body = schema
-    ? [...renderDecoding(contract[type] ?? {}), ...renderOutcome(type, schema, code)]
+    ? [...renderDecoding(contract[type] ?? {}), ...renderOutcome(type, schema, todo)]
     : ['// TODO: decode and handle this message from a peer. It needs no reply.', 'return nil']
   return `n.Handle("${type}", func(msg maelstrom.Message) error {\n${indent(body.join('\n'))}\n})`
 }
@@ -142,24 +155,20 @@ function renderDecoding(fields: FieldKinds): string[] {
   ]
 }
 
-function renderOutcome(type: string, schema: ReplySchema, code: string): string[] {
+function renderOutcome(type: string, schema: ReplySchema, todo: string | undefined): string[] {
   const reply = renderReply(schema)
   const errors = (schema.errors ?? []).map(
     (errorCode) => `return maelstrom.NewRPCError(maelstrom.${errorNames[errorCode]}, "…")`,
   )
   const rejection = errors.length === 0 ? [] : ['// To reject the request:', ...errors.map(commentOut)]
-  const [, todo] = /Not written yet: (.*?\.)['`]/.exec(code.replace(/['`] \+\s+['`]/g, '')) ?? []
-  if (todo !== undefined) {
-    // The TypeScript stub's variables don't exist here.
-    const text = todo.includes('${') ? `handle ${type}.` : todo
+  if (todo !== undefined)
     return [
       '// TODO: replace the error below with this reply:',
       ...reply.map(commentOut),
       ...rejection,
       'return maelstrom.NewRPCError(maelstrom.NotSupported,',
-      `\t${JSON.stringify(`Not written yet: ${text}`)})`,
+      `\t${JSON.stringify(`Not written yet: ${todo}`)})`,
     ]
-  }
   const hasFields = Object.keys(schema.fields).length > 0
   if (hasFields && schema.errors?.includes(keyDoesNotExist))
     return [

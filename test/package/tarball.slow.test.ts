@@ -62,7 +62,7 @@ describe('the installed package', () => {
   it('includes tasks, solutions and compiled graders, but no grader sources', async () => {
     const task = path.join('1-naive-broadcast', '1-basic-broadcast')
     const exercise = await readdir(packagePath('exercises', task))
-    expect(exercise.sort()).toEqual(['README.md', 'grader', 'hints.md', 'stub.ts'])
+    expect(exercise.sort()).toEqual(['README.md', 'grader', 'hints.md', 'stub.go', 'stub.ts'])
     expect(await readdir(packagePath('exercises', task, 'grader'))).toEqual(['task.json'])
     expect(await readdir(packagePath('solutions', task))).toContain('solution.ts')
     expect(await readdir(packagePath('dist', 'exercises', task, 'grader'))).toEqual(['grader.js'])

@@ -53,8 +53,10 @@ func main() {
 			return err
 		}
 
-		// TODO: apply the request to this node's state.
-		return n.Reply(msg, map[string]any{"type": "broadcast_ok"})
+		// TODO: replace the error below with this reply:
+		//	return n.Reply(msg, map[string]any{"type": "broadcast_ok"})
+		return maelstrom.NewRPCError(maelstrom.NotSupported,
+			"Not written yet: handle broadcast.")
 	})
 
 	n.Handle("gossip_stats", func(msg maelstrom.Message) error {

@@ -32,23 +32,29 @@ func main() {
 			return err
 		}
 
-		// TODO: apply the request to this node's state.
-		return n.Reply(msg, map[string]any{"type": "open_ok"})
+		// TODO: replace the error below with this reply:
+		//	return n.Reply(msg, map[string]any{"type": "open_ok"})
+		return maelstrom.NewRPCError(maelstrom.NotSupported,
+			"Not written yet: handle open.")
 	})
 
 	n.Handle("buy", func(msg maelstrom.Message) error {
-		// TODO: apply the request to this node's state.
+		// TODO: replace the error below with this reply:
+		//	return n.Reply(msg, map[string]any{"type": "buy_ok"})
 		// To reject the request:
 		//	return maelstrom.NewRPCError(maelstrom.PreconditionFailed, "…")
-		return n.Reply(msg, map[string]any{"type": "buy_ok"})
+		return maelstrom.NewRPCError(maelstrom.NotSupported,
+			"Not written yet: handle buy.")
 	})
 
 	n.Handle("left", func(msg maelstrom.Message) error {
-		// TODO: fill in the reply from this node's state.
-		return n.Reply(msg, map[string]any{
-			"type": "left_ok",
-			"left": 0,
-		})
+		// TODO: replace the error below with this reply:
+		//	return n.Reply(msg, map[string]any{
+		//		"type": "left_ok",
+		//		"left": 0,
+		//	})
+		return maelstrom.NewRPCError(maelstrom.NotSupported,
+			"Not written yet: handle left.")
 	})
 
 	n.Handle("sales", func(msg maelstrom.Message) error {
