@@ -31,8 +31,8 @@ async function setUp() {
 }
 
 async function findRow(cwd: string, task = '1.1') {
-  const rows: { number: string; file: string }[] = await runJson('list', { cwd })
-  const row = rows.find(({ number }) => number === task)
+  const rows: { task: string; file: string }[] = await runJson('list', { cwd })
+  const row = rows.find((other) => other.task === task)
   return { ...row, file: row?.file.slice(cwd.length + 1).replaceAll('\\', '/') }
 }
 
@@ -64,7 +64,8 @@ describe("a task's current program", () => {
     edit(script, 2)
     grade(3, 'passed', '../mine/main.go')
     const clone = createTempDir()
-    for (const folder of ['mine', 'gossip-workspace']) cpSync(join(cwd, folder), join(clone, folder), { recursive: true })
+    for (const folder of ['mine', 'gossip-workspace'])
+      cpSync(join(cwd, folder), join(clone, folder), { recursive: true })
     expect(await findRow(clone)).toMatchObject({ file: 'mine/main.go' })
   })
 
@@ -100,12 +101,14 @@ describe("a task's current program", () => {
 describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
   it("switches the task and the new ones, but not one that's started", async () => {
     const { cwd, edit } = await setUp()
-    edit('gossip-workspace/0-warm-up/1-echo.ts', 2)
+    edit('gossip-workspace/1-naive-broadcast/3-random-gossip.ts', 2)
     edit(script, 2)
     await runWorkbench('start 1.1 --lang go', { cwd })
     expect(await findRow(cwd)).toMatchObject({ file: goStub, status: 'new' })
     expect(await findRow(cwd, '1.2')).toMatchObject({ file: 'gossip-workspace/go/1.2-tree-topology/main.go' })
-    expect(await findRow(cwd, '0.1')).toMatchObject({ file: 'gossip-workspace/0-warm-up/1-echo.ts' })
+    expect(await findRow(cwd, '1.3')).toMatchObject({
+      file: 'gossip-workspace/1-naive-broadcast/3-random-gossip.ts',
+    })
 
     edit(goStub, 3)
     await runWorkbench('start 1.1 --lang ts', { cwd })
@@ -142,5 +145,9 @@ describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
 it('says to install Go before it creates anything', async () => {
   const cwd = createTempDir()
   const result = await spawnWorkbench(['start', '--lang', 'go'], { cwd, env: { PATH: cwd } })
-  expect(result).toMatchObject({ code: 3, stdout: '', stderr: expect.stringMatching(/^[^\n]*Install Go 1\.21/) })
+  expect(result).toMatchObject({
+    code: 3,
+    stdout: '',
+    stderr: expect.stringMatching(/^[^\n]*Install Go 1\.21/),
+  })
 })

@@ -20,7 +20,8 @@ const prepend = (number: string, code: string) =>
 
 function start(from: string, to: string, program = readProgram(from)) {
   const folder = createTempDir({ [taskFilePath({ folder: '' }, getTask(from))]: program })
-  return buildStartingProgram({ folder }, getTask(from), getTask(to))
+  const getFile = (number: string) => taskFilePath({ folder }, getTask(number))
+  return buildStartingProgram(getFile(from), getFile(to), getTask(from), getTask(to))
 }
 
 it('keeps every line from each task that a task builds on, and adds no missing or repeated names', async () => {

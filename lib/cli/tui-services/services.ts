@@ -19,7 +19,7 @@ import { findEditor, noEditorMessage, openInEditor } from '../../course/workspac
 import { appendEntry, journalPath } from '../../course/workspace/journal.ts'
 import { summarizeProgress } from '../../course/workspace/learner.ts'
 import { getTaskProgress, readPracticeHistory, readProgress } from '../../course/workspace/progress.ts'
-import { findStartingPoint, resetTask } from '../../course/workspace/reset.ts'
+import { findStartingPoint } from '../../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { startWatching, watchTask } from '../../course/workspace/watch.ts'
 import { assertWorkspaceExists, type Workspace } from '../../course/workspace/workspace.ts'
@@ -91,10 +91,8 @@ export function createServices(
     findStartingPoint: (task) => findStartingPoint(workspace, task, allTasks(track)),
     hasOutdatedStub: (task) => hasOutdatedStub(workspace, task),
     async startFrom(task, from) {
-      const { buildStartingProgram } = await import('../../submission/start-from/start-from.ts')
-      const { kind, text } = await buildStartingProgram(workspace, from, task)
-      resetTask(workspace, task, text)
-      return kind
+      const { startTaskFrom } = await import('../../submission/start-from/start-from.ts')
+      return (await startTaskFrom(workspace, from, task, date())).program.kind
     },
     base: cwd,
     watchRecord: (onChange) => startWatching(journalPath(workspace), onChange, () => false),

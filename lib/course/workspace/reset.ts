@@ -1,7 +1,6 @@
-import { isUtf8 } from 'node:buffer'
-import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
+import { constants, copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { ignoreUserError, UserError } from '../../common/user-error.ts'
+import { ignoreUserError } from '../../common/user-error.ts'
 import { getLanguage, type Language } from '../track/languages.ts'
 import { loadTrack } from '../track/load.ts'
 import { readStub } from '../track/stubs.ts'
@@ -9,8 +8,6 @@ import type { Task } from '../track/task.ts'
 import { addStubs } from './create.ts'
 import { chooseProgram, findProgramFile, isTaskStarted, readEditTime } from './current-program.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
-import { getImportBase, rebaseImports } from './import-paths.ts'
-import { resolveLinks } from './paths.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
@@ -29,16 +26,16 @@ export function resetTask(
   { text, files = [] }: Replacement = { text: readStub(task, language) },
 ): { file: string; backups: string[] } {
   const file = taskFilePath(workspace, task, language)
-  const isCurrent = findProgramFile(workspace, task) === file
-  const others = files.map((other) => ({ path: join(dirname(file), other.path), text: other.text }))
-  const edited = [
-    ...(readEditTime(file, task) === undefined ? [] : [file]),
-    ...others.map(({ path }) => path).filter((path) => existsSync(path)),
-  ]
+  const folder = dirname(file)
+  // The rest of a Go package would be built with the new file.
+  const siblings = language === 'go' && existsSync(folder) ? listGoSiblings(file) : []
+  const edited = readEditTime(file, task) === undefined ? siblings : [file, ...siblings]
   const backups = edited.map((path) => withDiskErrors(path, () => backUpFile(path)))
-  if (!isCurrent) addStubs(workspace, loadTrack(), language)
-  for (const written of [...others, { path: file, text }])
-    writeFileAtomic(workspace, written.path, written.text, { durable: true })
+  if (findProgramFile(workspace, task) !== file) addStubs(workspace, loadTrack(), language)
+  for (const path of siblings) withDiskErrors(path, () => rmSync(path))
+  for (const other of files)
+    writeFileAtomic(workspace, join(folder, other.path), other.text, { durable: true })
+  writeFileAtomic(workspace, file, text, { durable: true })
   // A stub has no time of an edit, so another program could take its place.
   if (findProgramFile(workspace, task) !== file) chooseProgram(workspace, task, file, at)
   return { file, backups }
@@ -56,35 +53,11 @@ export function findStartingPoint(workspace: Workspace, task: Task, tasks: Task[
   })
 }
 
-/** Returns the learner's program for `from`, with the imports and types that it needs in the file of `to`. */
-export function copyProgram(workspace: Workspace, from: Task, to: Task): string {
-  if (from.number === to.number)
-    throw new UserError(
-      'same-task',
-      `Can't start ${to.number} from itself. Specify another task with --from.`,
-    )
-  if (!isTaskStarted(workspace, from))
-    throw new UserError(
-      'not-started',
-      `Can't start from ${from.number}: you haven't written any code for it. Specify a task that you've started.`,
-    )
-  const source = taskFilePath(workspace, from)
-  const folder = dirname(taskFilePath({ folder: resolveLinks(workspace.folder) }, to))
-  const text = rebaseImports(readSource(source, from), getImportBase(source), resolveLinks(folder))
-  // The type argument selects the task's message types, as in `Node<'1.1'>`.
-  return text.replace(/(\bNode<\s*['"])\d+\.\d+/g, (_, prefix) => prefix + to.number)
-}
-
-/** Rejects any encoding but UTF-8, because a guess could change the program's strings. Drops a byte order mark. */
-function readSource(file: string, task: Task): string {
-  const bytes = readFileSync(file)
-  // Without a byte order mark, ASCII text in UTF-16 is valid UTF-8 with zero bytes.
-  if (!isUtf8(bytes) || bytes.includes(0))
-    throw new UserError(
-      'not-utf8',
-      `Can't copy ${task.number}: its file isn't UTF-8. It may be UTF-16 or Windows-1252. Save it as UTF-8, then try again.`,
-    )
-  return new TextDecoder().decode(bytes)
+function listGoSiblings(file: string): string[] {
+  const paths = withDiskErrors(file, () => readdirSync(dirname(file))).map((name) =>
+    join(dirname(file), name),
+  )
+  return paths.filter((path) => getLanguage(path) === 'go' && path !== file)
 }
 
 /** Copies a file to the first unused `<file>.backup-<n>` and returns that path. */

@@ -74,14 +74,13 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
     name,
     required: !isStar,
   }))
-  const announcePlan = () =>
-    onEvent({ kind: 'planned', checks, runs: planned.length, ...(options.isStub && { isStub: true }) })
-  announcePlan()
+  const announcePlan = (runs: number) =>
+    onEvent({ kind: 'planned', checks, runs, ...(options.isStub && { isStub: true }) })
+  announcePlan(planned.length)
   // A script builds at once, but a first Go build compiles the standard library too.
   const isSlowBuild = options.bundled === undefined && getLanguage(options.file) === 'go'
   if (isSlowBuild) onEvent({ kind: 'stage', stage: 'building' })
   const bundled = options.bundled ?? (await build(options.file))
-  if (isSlowBuild) announcePlan()
   const execution = options.execution ?? selectExecution(bundled)
   const isRepeatedShape = ({ scenario, plan }: PlannedRun) =>
     plan.shape !== undefined &&
@@ -90,6 +89,7 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
     if (run.scenario.limit) return execution.canReach(run.scenario.limit.quantity)
     return !(execution.skipsRepeatedShapes && isRepeatedShape(run))
   })
+  if (isSlowBuild) announcePlan(runs.length)
   return {
     ...options,
     unreachedLimits: planned.flatMap((run) => (runs.includes(run) ? [] : (run.scenario.limit ?? []))),

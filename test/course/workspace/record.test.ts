@@ -21,7 +21,7 @@ describe('recording progress', () => {
     appendEntry(workspace, { kind: 'attempt', ...passed })
     expect(getTaskProgress(readProgress(workspace), firstTask)).toEqual({
       status: 'passed',
-      hasFilePassed: true,
+      programs: new Map([[undefined, { hasPassed: true }]]),
       isPartial: false,
       stars: 1,
       attempts: 2,
@@ -64,7 +64,7 @@ describe('the journal', () => {
     expect([...readProgress(workspace)]).toEqual([
       [
         '1.1',
-        { status: 'passed', hasFilePassed: true, isPartial: false, stars: 1, attempts: 1, hintsSeen: [] },
+        { status: 'passed', programs: new Map([[undefined, { hasPassed: true }]]), isPartial: false, stars: 1, attempts: 1, hintsSeen: [] },
       ],
     ])
   })

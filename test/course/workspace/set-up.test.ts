@@ -111,7 +111,7 @@ it.for([
   git('merge', '--no-edit', from)
   expect(readProgress(workspace).get('1.1')).toEqual({
     status: 'passed',
-    hasFilePassed: true,
+    programs: new Map([[undefined, { hasPassed: true }]]),
     isPartial: false,
     stars: 1,
     attempts: 3,

@@ -3,10 +3,11 @@ import { findTask } from '../../../course/track/find.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { tryRefreshTypes } from '../../../course/workspace/create.ts'
+import { findTaskLanguage } from '../../../course/workspace/current-program.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { resetTask } from '../../../course/workspace/reset.ts'
 import { formatPath } from '../../../render/format/text.ts'
-import { buildStartingProgram, type StartingProgram } from '../../../submission/start-from/start-from.ts'
+import { type StartingProgram, startTaskFrom } from '../../../submission/start-from/start-from.ts'
 import type { ResetInvocation } from './command.ts'
 
 export async function run({ args: [name = ''], options, context }: ResetInvocation): Promise<number> {
@@ -21,13 +22,14 @@ export async function run({ args: [name = ''], options, context }: ResetInvocati
   const { task } = lookup
   const from = options.from === undefined ? undefined : resolveTask(options.from, context)
   const workspace = requireWorkspace(context)
-  const program = from && (await buildStartingProgram(workspace, from, task))
-  const { file, backup } = resetTask(workspace, task, program?.text)
+  const { file, backups, program } = from
+    ? await startTaskFrom(workspace, from, task, context.date())
+    : { ...resetTask(workspace, task, findTaskLanguage(workspace, task), context.date()), program: undefined }
   // The new stub may use types that the workspace doesn't declare yet.
   tryRefreshTypes(workspace)
   const contents = from && program ? describeContents(program, from.number) : 'the stub'
   print(`Reset ${formatPath(file, cwd)} to ${contents}.`)
-  if (backup !== undefined) print(`Saved your version as ${formatPath(backup, cwd)}.`)
+  for (const backup of backups) print(`Saved your version as ${formatPath(backup, cwd)}.`)
   return 0
 }
 
