@@ -81,7 +81,7 @@ describe("a task's current program", () => {
     const { cwd, grade } = await setUp()
     grade(2, 'violated', '../mine/main.go')
     const { stdout } = await runWorkbench('status', { cwd })
-    expect(stdout).toContain(`      ${join('mine', 'main.go')}\n      1 attempt (latest: failed)`)
+    expect(stdout).toContain(`      ${join('mine', 'main.go')}\n      1 attempt (latest: not yet)`)
   })
 
   it.each([
