@@ -23,12 +23,31 @@ it('a pipe gets progress on stderr only while a long grading lasts', async () =>
   vi.advanceTimersByTime(4900)
   expect(output.stderr).toBe('')
   vi.advanceTimersByTime(100)
-  onEvent({ kind: 'verdict', verdict: 'violated' })
-  vi.advanceTimersByTime(5000)
   onEvent({ kind: 'done', report: undefined as never })
   vi.advanceTimersByTime(60_000)
   expect(output).toEqual({
     stdout: '',
-    stderr: 'Still grading after 5 s. 8 runs queued.\nStill grading after 10 s. Verdict: failed.\n',
+    stderr: 'Still grading after 5 s. 8 runs queued.\n',
   })
 })
+
+it.each([
+  { verdict: 'violated', afterMs: 7000, silent: false, line: 'Still grading after 7 s. Verdict: failed.\n' },
+  { verdict: 'passed', afterMs: 7000, silent: false, line: 'Still grading after 7 s. Verdict: passed.\n' },
+  { verdict: 'passed', afterMs: 4000, silent: false, line: '' },
+  { verdict: 'passed', afterMs: 7000, silent: true, line: '' },
+] as const)(
+  'a pipe gets the verdict at once only in a long grading with a text report: %j',
+  async ({ verdict, afterMs, silent, line }) => {
+    const { context, output } = createCapturingContext('.', {}, () => {})
+    const onEvent = await showProgress({ ...context, stderrIsTty: false, now: () => Date.now() }, { silent })
+    vi.useFakeTimers()
+    onEvent({ kind: 'planned', checks: [], runs: 8 })
+    vi.advanceTimersByTime(afterMs)
+    const printedBefore = output.stderr.length
+    onEvent({ kind: 'verdict', verdict })
+    expect(output.stderr.slice(printedBefore)).toBe(line)
+    vi.advanceTimersByTime(5000)
+    expect(output.stderr).toMatch(/after (5|10) s\. Verdict: \w+\.\n$/)
+  },
+)

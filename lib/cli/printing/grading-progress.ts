@@ -8,6 +8,9 @@ import { createProgressLog } from './progress-log.ts'
 
 type ProgressEvent = GradeEvent | { kind: 'canceled' }
 
+/** A display has `flush` if `show` may wait before it prints. */
+type Display = { show(snapshot: GradingSnapshot): void; flush?(): void; clear(): void }
+
 /**
  * Shows grading progress on stderr, and erases it when grading ends. An interactive terminal also gets the
  * propagation table and the first failure, unless `silent` is set. The verdict appears as soon as it's known. A pipe gets
@@ -33,11 +36,12 @@ export async function showProgress(
     const isRunCount = event.kind === 'run'
     if (snapshot) display.show({ ...(!silent && snapshot), status: verdict + snapshot.status, isRunCount })
     else display.clear()
+    if (event.kind === 'verdict' && !silent) display.flush?.()
   }
 }
 
 /** Ink is slow to load, so machine-readable formats get a plain status line. */
-async function openDisplay(context: CliContext, silent: boolean) {
+async function openDisplay(context: CliContext, silent: boolean): Promise<Display> {
   if (!context.stderrIsTty) return createProgressLog(context)
   if (context.interactive && !silent && context.env.INK_SCREEN_READER !== 'true') {
     const { createLiveGrading } = await import('../../tui/app/live-grading.tsx')

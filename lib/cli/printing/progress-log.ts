@@ -15,7 +15,13 @@ export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' |
   const intervalMs = 1000 * (seconds >= 0 ? Math.min(seconds, 3600) : defaultIntervalSeconds)
   let latest = ''
   let timer: NodeJS.Timeout | undefined
+  let startedAt = 0
+  let hasPrintedStatus = false
   let hasPrintedFailure = false
+  function printStatus(): void {
+    hasPrintedStatus = true
+    notify(`Still grading after ${Math.round((now() - startedAt) / 1000)} s. ${latest}`)
+  }
   return {
     show({ status, failure }: { status: string; failure?: CheckResult | undefined }): void {
       latest = status.trim().replace(/([^.])$/, '$1.')
@@ -25,13 +31,17 @@ export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' |
         notify(`Still grading. ${sanitize(failure.message)}`)
       }
       if (timer !== undefined) return
-      const startedAt = now()
-      const print = () => notify(`Still grading after ${Math.round((now() - startedAt) / 1000)} s. ${latest}`)
-      timer = setInterval(print, intervalMs).unref()
+      startedAt = now()
+      timer = setInterval(printStatus, intervalMs).unref()
+    },
+    /** Prints the latest status without waiting for the interval. A grading that has been quick so far stays silent. */
+    flush(): void {
+      if (hasPrintedStatus) printStatus()
     },
     clear(): void {
       clearInterval(timer)
       timer = undefined
+      hasPrintedStatus = false
       hasPrintedFailure = false
     },
   }
