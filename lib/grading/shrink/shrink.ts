@@ -32,6 +32,11 @@ const eventBudget = 100_000
 const renamingBudget = 20_000
 /** The caps on messages to try for a storm. The lowest still leaves room for many laps of a small loop. */
 const stormCaps = [200, 800, 3200]
+/**
+ * A failure that needs each of this many chunks depends on volume, as when a buffer overflows. Smaller chunks would take
+ * hundreds of reruns, and still leave too many parts to read.
+ */
+const minEssentialChunks = 12
 
 /**
  * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging
@@ -88,6 +93,8 @@ class Shrinker {
   readonly isGenerated: boolean
   #budget: RerunBudget
   readonly #shrunkFrom: RunSize
+  /** The number of parts at which a reduction gave up. It isn't tried again until others have halved that. */
+  readonly #stalledAt = new Map<PlanReduction, number>()
 
   constructor(options: ShrinkOptions) {
     this.#options = options
@@ -144,23 +151,33 @@ class Shrinker {
     if (mask.includes(false)) await this.#tryPlans(keep(this.#plan, (part) => mask[part] === true))
   }
 
-  /** Removes as many parts as possible, testing two chunks at a time in parallel. */
-  async reduce({ count, keep }: PlanReduction): Promise<boolean> {
+  /** Removes as many parts as possible, in smaller and smaller chunks. */
+  async reduce(reduction: PlanReduction): Promise<boolean> {
+    const count = reduction.count(this.#plan)
+    if (2 * count > (this.#stalledAt.get(reduction) ?? Infinity)) return false
     let improved = false
-    for (
-      let size = Math.ceil(count(this.#plan) / 2);
-      size >= 1;
-      size = size === 1 ? 0 : Math.ceil(size / 2)
-    ) {
-      for (let start = 0; start < count(this.#plan) && !this.#budget.isSpent(); ) {
-        const removeChunk = (from: number) => keep(this.#plan, (part) => part < from || part >= from + size)
-        const first = removeChunk(start)
-        const second = start + size < count(this.#plan) ? removeChunk(start + size) : []
-        const accepted = await this.#tryPlans([...first, ...second])
-        if (accepted === undefined) start += 2 * size
-        else if (accepted >= first.length) start += size
-        if (accepted !== undefined) improved = true
+    for (let size = Math.ceil(count / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+      const remaining = reduction.count(this.#plan)
+      if (await this.#removeChunks(reduction, size)) improved = true
+      else if (size > 2 && remaining >= minEssentialChunks * size) {
+        this.#stalledAt.set(reduction, remaining)
+        break
       }
+    }
+    return improved
+  }
+
+  /** Tries the plan without each chunk of `size` parts, testing two chunks at a time in parallel. */
+  async #removeChunks({ count, keep }: PlanReduction, size: number): Promise<boolean> {
+    let improved = false
+    for (let start = 0; start < count(this.#plan) && !this.#budget.isSpent(); ) {
+      const removeChunk = (from: number) => keep(this.#plan, (part) => part < from || part >= from + size)
+      const first = removeChunk(start)
+      const second = start + size < count(this.#plan) ? removeChunk(start + size) : []
+      const accepted = await this.#tryPlans([...first, ...second])
+      if (accepted === undefined) start += 2 * size
+      else if (accepted >= first.length) start += size
+      if (accepted !== undefined) improved = true
     }
     return improved
   }

@@ -90,6 +90,42 @@ describe('shrinkFailure', () => {
   })
 })
 
+describe('a failure that needs many requests', () => {
+  const requests = Array.from({ length: 96 }, (_, index) => broadcast(100 + index, 'n1', index))
+  const large = simulateProgram(storeOnlyProgram, {
+    scenario: 'large',
+    topology: ringTopology(3),
+    operations: requests,
+  })
+  const shrinkWhile = async (isBroken: (plan: Plan) => boolean) => {
+    let reruns = 0
+    const plans = await shrink((candidate) => {
+      const isOurs = candidate.messages().length > 0
+      if (!isOurs) reruns++
+      return !isOurs && isBroken(candidate.plan) ? fail({ reason: 'lost', message: '', steps: [] }) : holds
+    }, large)
+    return { reruns, plan: plans.at(-1) as Plan }
+  }
+
+  it("doesn't try to remove each of them, and still removes nodes", async () => {
+    const { reruns, plan } = await shrinkWhile(
+      ({ operations, nodes }) => operations.length > 95 && nodes.length > 1,
+    )
+    expect(plan.nodes).toHaveLength(2)
+    // Chunks of 48, 24, 12 and 6 take 2 + 4 + 8 + 16 reruns. Chunks of 3 would take 32 more.
+    expect(reruns).toBeLessThan(30 + 32)
+  })
+
+  it('finds eleven that are spread over the whole run', async () => {
+    const needed = requests.filter((_, index) => index % 9 === 0).map(({ at }) => at)
+    const { plan } = await shrinkWhile(
+      ({ operations, nodes }) =>
+        nodes.length > 1 && needed.every((at) => operations.some((other) => other.at === at)),
+    )
+    expect(plan.operations.map(({ at }) => at)).toEqual(needed)
+  })
+})
+
 describe('findInvolvedRequests', () => {
   const operation = run.index.operations.find(({ request }) => request.message === 42) as Operation
   const events = run.trace.events.map((event) =>
