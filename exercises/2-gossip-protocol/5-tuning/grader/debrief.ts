@@ -1,5 +1,5 @@
 import { type DebriefSpec, format, groupBy, maxBy, quantile, type Run, sum } from '#checks'
-import { planSeeds } from '#scenarios'
+import { planSeeds, times } from '#scenarios'
 import { getMessageBytes, isToOtherNode } from '#trace'
 import { judgeLatency, limits, measureCost } from './checks.ts'
 import { planSweep, type Settings, sweepTailMs } from './scenarios.ts'
@@ -22,12 +22,15 @@ export const debrief: DebriefSpec = {
     const results = await Promise.all(
       [undefined, ...sweep].map(async (settings) => {
         const seeds = settings?.intervalMs === slowRounds.intervalMs ? slowRounds.seeds : 1
-        const measure = async (tailMs: number) => {
-          const plans = planSeeds(seeds, (rng) => planSweep(rng, settings, tailMs))
-          return summarize(await Promise.all(plans.map(run)))
-        }
-        const short = await measure(estimateTailMs(settings))
-        return { settings, ...(short.isComplete ? short : await measure(sweepTailMs)) }
+        const samples = times(seeds, async (index) => {
+          const measure = async (tailMs: number) => {
+            const plans = planSeeds(seeds, (rng) => planSweep(rng, settings, tailMs))
+            return measureRun(await run(plans[index] as (typeof plans)[number]))
+          }
+          const short = await measure(estimateTailMs(settings))
+          return Number.isFinite(short.maxMs) ? short : measure(sweepTailMs)
+        })
+        return { settings, ...summarize(await Promise.all(samples)) }
       }),
     )
     const rows = results.map(({ settings, perOp, medianMs, maxMs, bytes }, index) => [
@@ -67,15 +70,18 @@ export const debrief: DebriefSpec = {
   },
 }
 
+type Sample = { perOp: number; medianMs: number; maxMs: number; bytes: number }
+
+function measureRun(run: Run): Sample {
+  const { medianMs, maxMs } = judgeLatency(run)
+  const { perOp, counted, requests } = measureCost(run)
+  const bytes = sum(counted.map(getMessageBytes))
+  return { perOp, medianMs, maxMs, bytes: bytes / requests }
+}
+
 /** Takes the median over the runs, which stays finite if only one of three missed a value. */
-function summarize(runs: Run[]) {
-  const samples = runs.map((run) => {
-    const { medianMs, maxMs } = judgeLatency(run)
-    const { perOp, counted, requests } = measureCost(run)
-    const bytes = sum(counted.map(getMessageBytes))
-    return { perOp, medianMs, maxMs, bytes: bytes / requests }
-  })
-  const findMedian = (key: keyof (typeof samples)[number]) =>
+function summarize(samples: Sample[]): Sample {
+  const findMedian = (key: keyof Sample) =>
     quantile(
       samples.map((sample) => sample[key]),
       0.5,
@@ -85,7 +91,6 @@ function summarize(runs: Run[]) {
     medianMs: findMedian('medianMs'),
     maxMs: findMedian('maxMs'),
     bytes: findMedian('bytes'),
-    isComplete: samples.every(({ maxMs }) => Number.isFinite(maxMs)),
   }
 }
 
