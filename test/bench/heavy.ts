@@ -13,7 +13,7 @@ import { readTreeUsage } from '../../lib/runtime/process/process-tree.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { readProgram } from '../support/program-files.ts'
 import { runBare } from './floor.ts'
-import { formatTarget, print } from './measure.ts'
+import { formatSeconds, formatTarget, print } from './measure.ts'
 import { meter } from './meter.ts'
 
 /** `floors` is a multiple of the bare event loop's CPU time. */
@@ -109,5 +109,3 @@ async function inTempFolder(use: (folder: string) => Promise<void>): Promise<voi
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
   await use(folder).finally(() => rmSync(folder, { recursive: true }))
 }
-
-const formatSeconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`

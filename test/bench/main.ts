@@ -2,6 +2,7 @@ import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { benchFanout } from './fanout.ts'
 import { benchFirstFailure, benchTuning } from './first-failure.ts'
+import { benchGo } from './go.ts'
 import { benchGrade } from './grade.ts'
 import { benchHeavy, benchMessages } from './heavy.ts'
 import { benchNodes } from './nodes.ts'
@@ -25,12 +26,13 @@ else if (name === 'table') await benchTable(root, argument && path.resolve(argum
 else if (name === 'nodes') await benchNodes(root)
 else if (name === 'messages') await benchMessages(root)
 else if (name === 'heavy') await benchHeavy(root)
+else if (name === 'go') await benchGo(root)
 else if (name === 'race') await benchRace(root)
 else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
 else {
   console.error(
-    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | failure <another built checkout> | tuning <another built checkout> | startup <another built checkout> | fanout | table [another built checkout] | heavy | race | nodes | messages | memory | screens',
+    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | failure <another built checkout> | tuning <another built checkout> | startup <another built checkout> | fanout | table [another built checkout] | heavy | go | race | nodes | messages | memory | screens',
   )
   process.exitCode = 2
 }

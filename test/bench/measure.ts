@@ -3,6 +3,7 @@ export function print(name: string, value: string, ratio = ''): void {
 }
 
 export const formatMs = (ms: number) => `${ms.toFixed(0)} ms`
+export const formatSeconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
 export const formatTarget = (isMet: boolean, target: string) =>
   `${isMet ? 'ok' : 'MISSED'} (target ${target})`
 

@@ -12,11 +12,17 @@ const maxGradingMs = 30_000
 
 export type BenchUi = Awaited<ReturnType<typeof startUi>>
 
-/** Starts a built checkout's UI in a terminal, with a new workspace. */
-export async function startUi(root: string) {
+/** Starts a built checkout's UI in a terminal, with a new workspace, and waits for its first screen. */
+export async function startUi(root: string, args: string[] = [], firstText = 'Gossip Workbench') {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const terminal = startInTerminal(process.execPath, [path.join(root, 'dist/workbench.js')], size, {}, folder)
-  await terminal.waitForText('Gossip Workbench')
+  const terminal = startInTerminal(
+    process.execPath,
+    [path.join(root, 'dist/workbench.js'), ...args],
+    size,
+    {},
+    folder,
+  )
+  await terminal.waitForText(firstText)
   return {
     terminal,
     workspace: { folder: path.join(folder, 'gossip-workspace') },
