@@ -1,0 +1,90 @@
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
+import { gradeAsJson, runWorkbench } from '../../cli/in-process.ts'
+import { createCleanEnv, createDirWithWorkspace, executable } from '../../cli/workbench.ts'
+import { keys } from '../harness/keys.ts'
+import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'
+
+afterAll(killAllTerminals)
+
+const open = (cwd: string) =>
+  startInTerminal(
+    process.execPath,
+    [executable, 'start', '0.1'],
+    { columns: 100, rows: 30 },
+    createCleanEnv(),
+    cwd,
+  )
+
+/** An echo node that keeps its reply in a package of its own. */
+const files = {
+  'mine/go.mod': 'module app\ngo 1.21\n',
+  'mine/main.go': `package main
+
+import ("encoding/json"; "os"; "app/reply")
+
+func main() {
+\tin, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+\tfor {
+\t\tvar m struct { Src, Dest string; Body map[string]any }
+\t\tif in.Decode(&m) != nil { return }
+\t\tout.Encode(map[string]any{"src": m.Dest, "dest": m.Src, "body": reply.To(m.Body)})
+\t}
+}
+`,
+  'mine/reply/reply.go': `package reply
+
+func To(body map[string]any) map[string]any {
+\treturn map[string]any{"type": body["type"].(string) + "_ok", "in_reply_to": body["msg_id"], "echo": body["echo"]}
+}
+`,
+}
+
+describe.skipIf(!(await hasGoToolchain()))('Go in a real terminal', () => {
+  it('goes from the stub, through a compile error, to the next task', async () => {
+    const cwd = await createDirWithWorkspace()
+    const terminal = open(cwd)
+    await terminal.waitForText('1-echo.ts')
+    await terminal.pressAndWait('L', /0\.1-echo.main\.go/)
+    const file = join(cwd, 'gossip-workspace/go/0.1-echo/main.go')
+    const stub = readFileSync(file, 'utf8')
+    const reply = (value: string) =>
+      stub.replace(
+        /return maelstrom\.NewRPCError.*\n.*/,
+        `return n.Reply(msg, map[string]any{"type": "echo_ok", "echo": ${value}})`,
+      )
+    const line =
+      reply('req.Typo')
+        .split('\n')
+        .findIndex((text) => text.includes('Typo')) + 1
+
+    writeFileSync(file, reply('req.Typo'))
+    await terminal.waitForText(`main.go:${line}:`)
+    writeFileSync(file, reply('req.Echo'))
+    await terminal.waitForText('Passed: all 3 checks hold')
+    await terminal.pressAndWait('n', /1\.1-basic-broadcast.main\.go/)
+    terminal.press('q')
+    await terminal.exited
+    expect(terminal.screen().join('\n')).toContain('0.1 Passed')
+  })
+
+  it('follows a program that was graded elsewhere, its packages, and then an edit of the stub', async () => {
+    const cwd = await createDirWithWorkspace(files)
+    expect(await runWorkbench('grade 0.1 --file mine', { cwd })).toMatchObject({ code: 0 })
+    const { report } = await gradeAsJson('0.1', { cwd })
+    expect(report).toMatchObject({ verdict: 'passed', file: join(cwd, 'mine', 'main.go') })
+
+    const terminal = open(cwd)
+    await terminal.waitForText(/Edit mine.main\.go/)
+    writeFileSync(
+      join(cwd, 'mine/reply/reply.go'),
+      files['mine/reply/reply.go'].replace('body["echo"]', '"wrong"'),
+    )
+    await terminal.waitForText('returned "wrong"')
+    appendFileSync(join(cwd, 'gossip-workspace/0-warm-up/1-echo.ts'), '// edited\n')
+    await terminal.waitForText('Not written yet')
+    await terminal.pressAndWait(keys.esc, '1-echo.ts')
+  })
+})
