@@ -22,7 +22,8 @@ export class ChangeTracker {
   }
 
   recordMessage(body: Body): void {
-    if (body.type === 'topology') return
+    // No read ever returns a setting, so it would force a read after every later event.
+    if (body.type === 'topology' || body.type === 'configure') return
     for (const field in body) if (!isHeader(field)) this.#collectValues(body[field] as Json)
   }
 
