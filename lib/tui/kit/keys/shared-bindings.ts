@@ -2,7 +2,16 @@ import type { Task } from '../../../course/track/task.ts'
 import type { PlaybackAction } from '../../../render/viewer/playback.ts'
 import type { AppState } from '../store/state.ts'
 import type { KeyName } from './key-table.ts'
-import { bind, bindAction, bindPair, type Intent, type KeyBinding, type Keymap, unless } from './keymap.ts'
+import {
+  bind,
+  bindAction,
+  bindPair,
+  hide,
+  type Intent,
+  type KeyBinding,
+  type Keymap,
+  unless,
+} from './keymap.ts'
 
 const pin = (binding: KeyBinding): KeyBinding => ({ ...binding, isPinned: true })
 
@@ -139,5 +148,6 @@ export function listClosedTaskBindings(task: Task, { editorError }: AppState): K
     unless(editorError, bind('edit', pressOnTask('e'), editDescription, 'edit')),
     bind('grade', pressOnTask('g'), gradeDescription, 'grade'),
     bind('hint', pressOnTask('h'), hintDescription, 'hint'),
+    hide(bind('language', pressOnTask('L'), 'Switch the language between TypeScript and Go')),
   ]
 }

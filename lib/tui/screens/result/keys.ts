@@ -120,6 +120,7 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
     ...(debrief ? [openComparisons] : []),
     ...(isPassed ? fixing : [solution]),
     bindGrade(task),
+    hide(bindLanguage(task)),
     bindTable(task.task),
     bindPlayFromHere(task, run),
     ...seeking,

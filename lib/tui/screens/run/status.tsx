@@ -49,6 +49,9 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
 function describeWork(run: RunState, columns: number): string {
   if (run.stage === 'debriefing' && columns >= minLongStatusColumns)
     return `${stageLabels.debriefing} (esc skips)`
+  // The first build also compiles Go's standard library.
+  if (run.stage === 'building' && run.animatedMs >= 3000)
+    return `${stageLabels.building} (${Math.floor(run.animatedMs / 1000)} s)`
   if (run.stage) return stageLabels[run.stage]
   if (!isShrinking(run))
     return run.plannedRuns === 0

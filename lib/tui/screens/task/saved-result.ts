@@ -40,6 +40,8 @@ async function showSavedRun(store: AppStore, result: SavedResult): Promise<void>
   const featuredRun = await store.services.reproduceRun(result).catch((error) => {
     notice = formatError(error)
   })
+  // A program that has changed since is about to be graded again.
+  if (!featuredRun && !(await store.services.isCurrent(result).catch(() => true))) return
   const run = getGrading(store)
   // The learner may have graded again or opened another task in the meantime.
   if (report === undefined || getReport(run) !== report || run?.viewer) return
