@@ -1,4 +1,4 @@
-import { basename } from 'node:path'
+import { formatFileName } from '../../common/file-name.ts'
 import type { TableProgram, TableRun } from '../../demos/table-run.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderTable } from '../format/simple-table.ts'
@@ -12,7 +12,7 @@ type FinishedRun = Extract<TableRun, { kind: 'finished' }>
 /** Says what the example is, and whose program ran. */
 export function describeTableSetup(program: TableProgram, run: TableRun): string {
   const name = {
-    own: `your program (${sanitize(basename(program.file))})`,
+    own: `your program (${sanitize(formatFileName(program.file))})`,
     reference: 'our solution',
     stub: 'our solution, because your file is still the stub',
     'no-workspace': 'our solution',

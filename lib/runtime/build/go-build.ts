@@ -269,7 +269,10 @@ export async function parseGoErrors(
     column: Number(column),
   }
   const otherErrors = others.map(([text]) => ` Also ${text.replace(/^\.\//, '')}.`).join('')
-  const message = `${formatLocation(location)}: ${reason}.${otherErrors}`
+  // Another package's file may have the same name as the program's.
+  const folder =
+    path.dirname(location.file) === path.dirname(file) ? '' : `${path.basename(path.dirname(location.file))}/`
+  const message = `${folder}${formatLocation(location)}: ${reason}.${otherErrors}`
   if (!mayRead(location.file)) return { message }
   const frame = await readCodeFrame(location)
   return { message, location, ...(frame === undefined ? {} : { frame }) }

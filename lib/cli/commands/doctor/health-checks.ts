@@ -1,14 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { catchUserError, UserError } from '../../../common/user-error.ts'
+import { catchUserError, ignoreUserError, UserError } from '../../../common/user-error.ts'
 import { adviseRestore } from '../../../course/installation/advice.ts'
-import { loadTrack } from '../../../course/track/load.ts'
+import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { solutionFile } from '../../../course/track/solutions.ts'
 import { chooseNewFolder, locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
 import { findOrigin } from '../../../course/workspace/clone.ts'
+import { findTaskLanguage } from '../../../course/workspace/current-program.ts'
 import { findEditor, noEditorMessage } from '../../../course/workspace/editor.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
+import { assertGoInstalled } from '../../../course/workspace/go-module.ts'
 import {
   findJournalDamage,
   type JournalDamage,
@@ -85,6 +87,14 @@ async function runReferenceSolution(sandbox: Sandbox): Promise<RunEnd> {
   const [end] = ends
   if (end === undefined) throw new Error('the sandbox returned no trace')
   return end
+}
+
+/** Returns undefined unless a task's current program is in Go. */
+export function checkGo(cwd: string): HealthStatus | undefined {
+  const workspace = ignoreUserError(() => locateWorkspace(cwd))
+  if (!allTasks(loadTrack()).some((task) => findTaskLanguage(workspace, task) === 'go')) return undefined
+  const error = catchUserError(assertGoInstalled)
+  return error ? { kind: 'error', text: error.message } : { kind: 'ok', text: 'Go is installed.' }
 }
 
 export function checkWorkspace(cwd: string): HealthStatus {

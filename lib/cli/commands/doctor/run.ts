@@ -8,6 +8,7 @@ import type { HealthStatus } from './health-checks.ts'
 import {
   checkCompiler,
   checkEditor,
+  checkGo,
   checkInstallation,
   checkLink,
   checkNodeVersion,
@@ -35,6 +36,8 @@ export async function run({ context }: Invocation, extra?: ExtraRequirements): P
   report(checkWorkspace(context.cwd))
   const link = checkLink(context.cwd)
   if (link) report(link)
+  const go = checkGo(context.cwd)
+  if (go) report(go)
   report(checkCompiler())
   report(checkEditor(context.env))
   report(checkTerminal(context))

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import { announceProgram } from '../../../../cli/printing/announce-program.ts'
 import { openSandbox } from '../../../../cli/programs/open-sandbox.ts'
 import { resolveRun } from '../../../../cli/programs/resolve-run.ts'
 import { UserError } from '../../../../common/user-error.ts'
@@ -22,10 +23,12 @@ export async function run(invocation: ReportInvocation): Promise<number> {
   if (out !== undefined && !/\.html?$/i.test(out))
     throw new UserError('no-page', `--out must end in .html, but got "${out}".`)
   const { report, featuredRun, bundle } = await loadResult(invocation)
-  const { title } = resolveTask(report.task, context)
-  const html = renderReportPage(`${report.task} ${title}`, [
+  const task = resolveTask(report.task, context)
+  const html = renderReportPage(`${report.task} ${task.title}`, [
     renderReportSection({ report, featuredRun, bundle, fileArg: options.file }),
   ])
+  if (options.file === undefined)
+    announceProgram({ task, file: report.file, workspace: requireWorkspace(context) }, context)
   const file = resolve(context.cwd, out ?? `${getRunId(args) ?? report.task}.html`)
   writeGeneratedFile(file, html, pageMarker)
   context.print(`Wrote ${formatPath(file, context.cwd)}.`)
