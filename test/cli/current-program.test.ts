@@ -1,5 +1,6 @@
-import { appendFileSync, cpSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { execFileSync } from 'node:child_process'
+import { appendFileSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { appendEntry } from '../../lib/course/workspace/journal.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
@@ -7,15 +8,14 @@ import { runJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, spawnWorkbench } from './workbench.ts'
 
 const script = 'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts'
-const goStub = 'gossip-workspace/go/1.1-basic-broadcast/main.go'
+const goStub = 'gossip-workspace/go-tasks/1.1-basic-broadcast/main.go'
 const day = (number: number) => `2020-01-0${number}T00:00:00.000Z`
 
-/** A workspace that was created on day 1, beside a Go program of the learner's. */
+/** A workspace, beside a Go program of the learner's. */
 async function setUp() {
   const cwd = await createDirWithWorkspace({ 'mine/main.go': 'package main\n' })
   const setDay = (file: string, number: number) =>
     utimesSync(join(cwd, file), new Date(day(number)), new Date(day(number)))
-  setDay('gossip-workspace/.workbench/gossip-workbench.txt', 1)
   setDay('mine/main.go', 1)
   return {
     cwd,
@@ -23,8 +23,8 @@ async function setUp() {
       appendFileSync(join(cwd, file), '// edited\n')
       if (number !== undefined) setDay(file, number)
     },
-    grade(number: number, verdict: string, program?: string) {
-      const attempt = { task: '1.1', at: day(number), verdict, stars: 0, seed: 1, program }
+    grade(number: number, verdict: string, program?: string, task = '1.1') {
+      const attempt = { task, at: day(number), verdict, stars: 0, seed: 1, program }
       appendEntry({ folder: join(cwd, 'gossip-workspace') }, { kind: 'attempt', ...attempt })
     },
   }
@@ -50,6 +50,16 @@ describe("a task's current program", () => {
     expect(await findRow(cwd)).toMatchObject({ file: script })
   })
 
+  it('stays when a file that another task uses is edited', async () => {
+    const { cwd, edit, grade } = await setUp()
+    grade(2, 'passed', '../mine/main.go')
+    edit(script, 3)
+    grade(4, 'passed', '../mine/main.go', '1.2')
+    edit('mine/main.go', 5)
+    expect(await findRow(cwd)).toMatchObject({ file: script })
+    expect(await findRow(cwd, '1.2')).toMatchObject({ file: 'mine/main.go' })
+  })
+
   it('is never a --bin command, or a file that is gone', async () => {
     const { cwd, grade } = await setUp()
     grade(2, 'passed', '../mine/main.go')
@@ -59,14 +69,12 @@ describe("a task's current program", () => {
     expect(await findRow(cwd)).toMatchObject({ file: script })
   })
 
-  it("survives a clone, which changes every file's time", async () => {
+  it('stays when Git writes all of its programs at once', async () => {
     const { cwd, edit, grade } = await setUp()
     edit(script, 2)
     grade(3, 'passed', '../mine/main.go')
-    const clone = createTempDir()
-    for (const folder of ['mine', 'gossip-workspace'])
-      cpSync(join(cwd, folder), join(clone, folder), { recursive: true })
-    expect(await findRow(clone)).toMatchObject({ file: 'mine/main.go' })
+    for (const file of ['mine/main.go', script]) edit(file, 4)
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
   })
 
   it('ignores a file that is dated in the future', async () => {
@@ -90,6 +98,7 @@ describe("a task's current program", () => {
   ])('keeps the pass of %s unmarked when %s fails', async (passing, failing) => {
     const { cwd, edit, grade } = await setUp()
     edit(script, 1)
+    edit('mine/main.go', 1)
     grade(2, 'passed', passing)
     grade(3, 'violated', failing)
     expect(await findRow(cwd)).toMatchObject({ status: 'passed', setback: null })
@@ -105,7 +114,9 @@ describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
     edit(script, 2)
     await runWorkbench('start 1.1 --lang go', { cwd })
     expect(await findRow(cwd)).toMatchObject({ file: goStub, status: 'new' })
-    expect(await findRow(cwd, '1.2')).toMatchObject({ file: 'gossip-workspace/go/1.2-tree-topology/main.go' })
+    expect(await findRow(cwd, '1.2')).toMatchObject({
+      file: 'gossip-workspace/go-tasks/1.2-tree-topology/main.go',
+    })
     expect(await findRow(cwd, '1.3')).toMatchObject({
       file: 'gossip-workspace/1-naive-broadcast/3-random-gossip.ts',
     })
@@ -117,12 +128,26 @@ describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
     for (const file of [script, goStub]) expect(readFileSync(join(cwd, file), 'utf8')).toContain('// edited')
   })
 
+  it("builds below a go.work, and leaves the learner's own Go alone", async () => {
+    const cwd = await createDirWithWorkspace({
+      'go.work': 'go 1.21\n',
+      'gossip-workspace/go/main.go': 'package main\n',
+    })
+    await runWorkbench('start --lang go', { cwd })
+    expect(readdirSync(join(cwd, 'gossip-workspace/go'))).toEqual(['main.go'])
+    const packages = execFileSync('go', ['list', '-find', '.'], {
+      cwd: dirname(join(cwd, goStub)),
+      encoding: 'utf8',
+    })
+    expect(packages).toBe('gossip/1.1-basic-broadcast\n')
+  })
+
   it('restores a missing stub, but not a language whose folder was deleted', async () => {
     const { cwd } = await setUp()
     await runWorkbench('start --lang go', { cwd })
     rmSync(join(cwd, goStub))
     expect((await runWorkbench('start', { cwd })).stderr).toContain(`Added missing file ${join(goStub)}`)
-    rmSync(join(cwd, 'gossip-workspace/go'), { recursive: true })
+    rmSync(join(cwd, 'gossip-workspace/go-tasks'), { recursive: true })
     expect((await runWorkbench('start', { cwd })).stderr).not.toContain('Added')
     expect(await findRow(cwd)).toMatchObject({ file: script })
   })

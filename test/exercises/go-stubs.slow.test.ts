@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { allTasks } from '../../lib/course/track/load.ts'
-import { readProjectFiles, readStub } from '../../lib/course/track/stubs.ts'
+import { readStub } from '../../lib/course/track/stubs.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { findLeadingCheck } from '../../lib/report/report.ts'
 import type { Grader } from '../../lib/rules/grader/grader.ts'
@@ -12,6 +12,7 @@ import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import { listDocumentedPolls } from '../../lib/simulator/trace/plan.ts'
 import { createTempDir, track } from '../cli/workbench.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
+import { readGoModule } from '../support/go-module.ts'
 import { gradeUntilFailure } from '../support/grade-until-failure.ts'
 
 const tasks = allTasks(track)
@@ -24,14 +25,14 @@ const differences: Record<string, object> = {
 
 describe.skipIf(!(await hasGoToolchain()))('the Go stubs', () => {
   const folder = createTempDir({
-    ...readProjectFiles('go'),
+    ...readGoModule(),
     ...Object.fromEntries(
       tasks.map((task) => [taskFilePath({ folder: '' }, task, 'go'), readStub(task, 'go')]),
     ),
   })
 
   it('need no changes from gofmt or go vet', () => {
-    const cwd = join(folder, 'go')
+    const cwd = join(folder, 'go-tasks')
     expect(execFileSync('gofmt', ['-d', '.'], { cwd, encoding: 'utf8' })).toBe('')
     execFileSync('go', ['vet', './...'], { cwd })
   })
@@ -58,14 +59,14 @@ describe.skipIf(!(await hasGoToolchain()))('the Go stubs', () => {
   it("decode every request of their tasks' scenarios", async () => {
     // One executable holds every stub, because linking is the slow part.
     const packages = tasks.map((task, index) => [
-      `go/s${index}/stub.go`,
+      `go-tasks/s${index}/stub.go`,
       readStub(task, 'go').replace('package main', `package s${index}`).replace('func main', 'func Main'),
     ])
     const main = `package main
       import ("os"; ${tasks.map((_, index) => `"gossip/s${index}"`).join('; ')})
       func main() { map[string]func(){${tasks.map(({ number }, index) => `"${number}": s${index}.Main`)}}[os.Args[1]]() }`
-    const files = { ...readProjectFiles('go'), ...Object.fromEntries(packages), 'go/main.go': main }
-    const cwd = join(createTempDir(files), 'go')
+    const files = { ...readGoModule(), ...Object.fromEntries(packages), 'go-tasks/main.go': main }
+    const cwd = join(createTempDir(files), 'go-tasks')
     execFileSync('go', ['build', '-o', 'stubs.exe'], { cwd })
 
     for (const { number, folder } of tasks) {

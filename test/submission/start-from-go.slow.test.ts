@@ -3,11 +3,12 @@ import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allTasks } from '../../lib/course/track/load.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
-import { readProjectFiles, readStub } from '../../lib/course/track/stubs.ts'
+import { readStub } from '../../lib/course/track/stubs.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import { buildStartingProgram } from '../../lib/submission/start-from/start-from.ts'
 import { createTempDir, track } from '../cli/workbench.ts'
+import { readGoModule } from '../support/go-module.ts'
 
 type Files = Record<string, string>
 
@@ -22,7 +23,7 @@ const listHandlers = (source: string) =>
 function start(from: string, to: string, files: Files) {
   const home = dirname(taskFilePath({ folder: '' }, getTask(from), 'go'))
   const placed = Object.entries(files).map(([name, text]) => [join(home, name), text])
-  const folder = createTempDir({ ...readProjectFiles('go'), ...Object.fromEntries(placed) })
+  const folder = createTempDir({ ...readGoModule(), ...Object.fromEntries(placed) })
   const getFile = (number: string) => taskFilePath({ folder }, getTask(number), 'go')
   return buildStartingProgram(getFile(from), getFile(to), getTask(from), getTask(to))
 }
@@ -92,7 +93,7 @@ it.skipIf(!(await hasGoToolchain()))('gives programs that pass go vet and gofmt'
     ['4.1', '4.2', server],
     ['1.1', '2.3', { 'main.go': wrapped('"topology", "broadcast", "read"') }],
   ]
-  const module = readProjectFiles('go')
+  const module = readGoModule()
   for (const [index, [from, to, sources]] of cases.entries()) {
     const { kind, text, files = [] } = await start(from, to, sources)
     expect(kind, `${from} to ${to}`).not.toBe('commented')
@@ -104,10 +105,13 @@ it.skipIf(!(await hasGoToolchain()))('gives programs that pass go vet and gofmt'
       )
       expect(text.split('\n', 3)).toEqual(getStub(to).split('\n', 3))
     }
-    for (const file of [{ path: 'main.go', text }, ...files]) module[`go/p${index}/${file.path}`] = file.text
+    for (const file of [{ path: 'main.go', text }, ...files])
+      module[`go-tasks/p${index}/${file.path}`] = file.text
   }
-  module['go/commented/main.go'] = (await start('4.1', '4.2', { ...server, 'go.mod': 'module mine' })).text
-  const cwd = join(createTempDir(module), 'go')
+  module['go-tasks/commented/main.go'] = (
+    await start('4.1', '4.2', { ...server, 'go.mod': 'module mine' })
+  ).text
+  const cwd = join(createTempDir(module), 'go-tasks')
   execFileSync('go', ['vet', './...'], { cwd })
   expect(
     spawnSync('gofmt', ['-d', ...cases.map((_, index) => `p${index}`)], { cwd, encoding: 'utf8' }).stdout,

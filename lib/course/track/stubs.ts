@@ -10,13 +10,6 @@ export function readStub({ folder }: Task, language: Language = 'ts'): string {
   return readCourseFile(join(folder, `stub.${language}`))
 }
 
-const projectFiles: Record<Language, string[]> = { ts: [], go: ['go/go.mod', 'go/go.sum'] }
-
-/** The files that a language's stubs need in order to build, by their path in the workspace. */
-export function readProjectFiles(language: Language): Record<string, string> {
-  return Object.fromEntries(projectFiles[language].map((file) => [file, readExerciseFile(file)]))
-}
-
 /**
  * Whether `source` is the task's stub from any release, in any language, however it's formatted. Without a task, any
  * task's stub counts. A comment is an edit, so an untouched stub can be replaced without losing anything.
@@ -50,7 +43,7 @@ export function readHistory({ number }: Task, language: Language): string[] {
   return histories[language]?.[number] ?? []
 }
 
-function readExerciseFile(file: string): string {
+export function readExerciseFile(file: string): string {
   return readCourseFile(join(findPackageRoot(), 'exercises', file))
 }
 

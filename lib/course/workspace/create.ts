@@ -2,14 +2,15 @@ import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
-import { getLanguage, type Language, languages } from '../track/languages.ts'
+import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { findPackageRoot } from '../track/root.ts'
-import { isOutdatedStub, readProjectFiles, readStub } from '../track/stubs.ts'
+import { isOutdatedStub, readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { findProgramFile } from './current-program.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { mayBeTracked } from './git.ts'
+import { listGoModuleFiles } from './go-module.ts'
 import { ensureFolder, findBrokenLink, isLink } from './paths.ts'
 import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
 import { markerPath, statePath, taskFilePath, type Workspace, workspaceFormat } from './workspace.ts'
@@ -62,23 +63,25 @@ function listFiles(workspace: Workspace, track: Track): TemplateFile[] {
       (task) => findProgramFile(workspace, task) === taskFilePath(workspace, task, language),
     )
   return [
-    ...toTemplateFiles(workspace, workspace.isShared ? {} : workspaceFiles),
+    ...Object.entries(workspace.isShared ? {} : workspaceFiles).map(([file, text]) => ({
+      path: join(workspace.folder, file),
+      text: () => text,
+    })),
     ...languages.filter(isInUse).flatMap((language) => listStubFiles(workspace, track, language)),
   ]
 }
 
 function listStubFiles(workspace: Workspace, track: Track, language: Language): TemplateFile[] {
   return [
-    ...toTemplateFiles(workspace, readProjectFiles(language)),
+    ...Object.entries(language === 'go' ? listGoModuleFiles(workspace.folder) : {}).map(([file, text]) => ({
+      path: join(workspace.folder, file),
+      text,
+    })),
     ...allTasks(track).map((task) => ({
       path: taskFilePath(workspace, task, language),
       text: () => readStub(task, language),
     })),
   ]
-}
-
-function toTemplateFiles({ folder }: Workspace, texts: Record<string, string>): TemplateFile[] {
-  return Object.entries(texts).map(([file, text]) => ({ path: join(folder, file), text: () => text }))
 }
 
 /** Whether the task's current program is an untouched stub that has changed since its release. */
@@ -126,7 +129,10 @@ function refreshTypes(workspace: Workspace, source: string): void {
   writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(source, 'utf8'))
   writeDeclarations(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
   // Every stub points to its language's page.
-  for (const page of ['node-api.md', ...(existsSync(join(workspace.folder, 'go')) ? ['go-api.md'] : [])])
+  for (const page of [
+    'node-api.md',
+    ...(existsSync(join(workspace.folder, goModuleFolder)) ? ['go-api.md'] : []),
+  ])
     writeDeclarations(workspace, page, readCourseFile(join(findPackageRoot(), 'exercises', page)))
 }
 

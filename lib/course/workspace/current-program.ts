@@ -3,15 +3,15 @@
  * current one is whichever they last edited, graded or chose. It's derived from the journal and the files' times.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { dirname, relative, resolve, sep } from 'node:path'
+import { join, relative, resolve, sep } from 'node:path'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { getLanguage, type Language, languages } from '../track/languages.ts'
+import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
 import { isUntouchedStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { createNotAFileError, withDiskErrors } from './disk-error.ts'
 import { appendEntry, type JournalEntry, syncAndReadJournal } from './journal.ts'
 import { resolveLinks } from './paths.ts'
-import { markerPath, taskFilePath, type Workspace } from './workspace.ts'
+import { taskFilePath, type Workspace } from './workspace.ts'
 
 /** The absolute path of the task's current program. A task that isn't started uses the language that was chosen last. */
 export function findProgramFile(workspace: Workspace, task: Task): string {
@@ -19,27 +19,39 @@ export function findProgramFile(workspace: Workspace, task: Task): string {
   const choices = listChoices(workspace, task, entries)
   const files = listFiles(workspace, task, choices)
   if (files.length === 1) return taskFilePath(workspace, task)
-  const edits = files.flatMap((file) => {
-    // One unreadable file must not block the others.
-    const at = ignoreUserError(() => readEditTime(file, task))
-    return at === undefined ? [] : [{ file, at }]
-  })
-  if (edits.length === 0) {
-    const { language, at } = findChosenLanguage(workspace, task, entries)
+  // One unreadable file must not block the others.
+  const started = files.filter((file) => ignoreUserError(() => readEditTime(file, task)) !== undefined)
+  if (started.length === 0) {
+    const { language, at } = findChosenLanguage(workspace, entries)
     return choices.findLast((choice) => choice.at > at)?.file ?? taskFilePath(workspace, task, language)
   }
-  // A clone or a copy gives every file a new time, which isn't an edit. The marker gets that time too.
-  const copiedAt = statSync(markerPath(workspace), { throwIfNoEntry: false })?.mtimeMs ?? 0
-  const events = [
-    // An archive from another time zone can date a file in the future, and no choice could follow that.
-    ...edits.map(({ file, at }) => ({ file, at: at > Date.now() + maxCopyMs ? 0 : at })),
-    ...choices.map(({ file, at }) => ({ file, at: at < copiedAt ? copiedAt + maxCopyMs : at })),
-  ]
-  return events.reduce((latest, event) => (event.at >= latest.at ? event : latest)).file
+  const times = new Map(files.map((file) => [file, readFileTime(file)]))
+  const edits = started.map((file) => {
+    const at = times.get(file) ?? 0
+    // Git and `cp` write several programs at once, and an archive from another time zone can date a file in the future.
+    const isCopy =
+      at > Date.now() + maxCopyMs ||
+      files.some((other) => other !== file && Math.abs((times.get(other) ?? 0) - at) < maxCopyMs)
+    return { file, at: isCopy || isShared(workspace, task, file, entries) ? 0 : at }
+  })
+  return [...edits, ...choices].reduce((latest, event) => (event.at >= latest.at ? event : latest)).file
 }
 
-/** The time that writing all of a workspace's files may take. */
-const maxCopyMs = 2000
+/** No learner saves two programs within this time. */
+const maxCopyMs = 100
+
+function readFileTime(file: string): number {
+  return existsSync(file) ? (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) : 0
+}
+
+/** Whether another task uses a file that isn't this task's own. An edit of it is probably about that task. */
+function isShared(workspace: Workspace, task: Task, file: string, entries: readonly JournalEntry[]): boolean {
+  if (findTaskFileLanguage(workspace, task, file)) return false
+  const name = nameProgram(workspace, task, file)
+  const isUsedElsewhere = (entry: JournalEntry) =>
+    'program' in entry && entry.program === name && entry.task !== task.number
+  return new RegExp(`^${goModuleFolder}/\\d+\\.\\d+-`).test(name ?? '') || entries.some(isUsedElsewhere)
+}
 
 /** The language that the task's texts should use. */
 export function findTaskLanguage(workspace: Workspace | undefined, task: Task): Language {
@@ -89,8 +101,7 @@ export function locateProgram(
   if (name === undefined) return taskFilePath(workspace, task)
   if (getLanguage(name) === 'ts') return undefined
   const path = resolve(workspace.folder, name)
-  if (path === taskFilePath(workspace, task, 'go'))
-    return hasLanguage(workspace, task, 'go') ? path : undefined
+  if (path === taskFilePath(workspace, task, 'go')) return hasLanguage(workspace, 'go') ? path : undefined
   // The workspace may be reached through a link, from which `..` leads somewhere else.
   const paths = name.startsWith('..') ? [resolve(resolveLinks(workspace.folder), name), path] : [path]
   return paths.find((candidate) => existsSync(candidate))
@@ -133,7 +144,7 @@ function listChoices(workspace: Workspace, task: Task, entries: readonly Journal
 }
 
 function listFiles(workspace: Workspace, task: Task, choices: Choice[]): string[] {
-  const own = languages.filter((language) => hasLanguage(workspace, task, language))
+  const own = languages.filter((language) => hasLanguage(workspace, language))
   return [
     ...new Set([
       ...own.map((language) => taskFilePath(workspace, task, language)),
@@ -142,18 +153,17 @@ function listFiles(workspace: Workspace, task: Task, choices: Choice[]): string[
   ]
 }
 
-/** A task's own file may be missing for a while, and is then restored. Deleting the `go` folder gives the language up. */
-function hasLanguage(workspace: Workspace, task: Task, language: Language): boolean {
-  return language === 'ts' || existsSync(dirname(dirname(taskFilePath(workspace, task, language))))
+/** A task's own file may be missing for a while, and is then restored. Deleting the Go module gives the language up. */
+function hasLanguage(workspace: Workspace, language: Language): boolean {
+  return language === 'ts' || existsSync(join(workspace.folder, goModuleFolder))
 }
 
 function findChosenLanguage(
   workspace: Workspace,
-  task: Task,
   entries: readonly JournalEntry[],
 ): { language: Language; at: number } {
   for (const entry of entries.toReversed())
-    if (entry.kind === 'program' && entry.language && hasLanguage(workspace, task, entry.language))
+    if (entry.kind === 'program' && entry.language && hasLanguage(workspace, entry.language))
       return { language: entry.language, at: Date.parse(entry.at) }
   return { language: 'ts', at: 0 }
 }

@@ -64,10 +64,12 @@ export function summarizeProgress(learner: Learner | undefined, task: Task) {
   return { status, setback, isPartial, challenges, stars: countEarnedStars(learner?.progress, task) }
 }
 
-/** The program that was graded last, if that was a `--bin` command. A source file that is gone counts too. */
+/** The program that was graded last, if that was a `--bin` command. */
 export function findLastCommand({ workspace, progress }: Learner, task: Task): string | undefined {
   const name = getTaskProgress(progress, task).lastProgram
-  return name !== undefined && locateProgram(workspace, task, name) === undefined ? name : undefined
+  // A path without spaces names a source file, even one that is gone.
+  if (name === undefined || /^\S+\.go$/.test(name)) return undefined
+  return locateProgram(workspace, task, name) === undefined ? name : undefined
 }
 
 type Standing = { status: TaskProgress['status']; setback?: Setback | undefined }

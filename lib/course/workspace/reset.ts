@@ -31,13 +31,14 @@ export function resetTask(
   const siblings = language === 'go' && existsSync(folder) ? listGoSiblings(file) : []
   const edited = readEditTime(file, task) === undefined ? siblings : [file, ...siblings]
   const backups = edited.map((path) => withDiskErrors(path, () => backUpFile(path)))
-  if (findProgramFile(workspace, task) !== file) addStubs(workspace, loadTrack(), language)
+  const wasCurrent = findProgramFile(workspace, task) === file
+  if (!wasCurrent) addStubs(workspace, loadTrack(), language)
   for (const path of siblings) withDiskErrors(path, () => rmSync(path))
   for (const other of files)
     writeFileAtomic(workspace, join(folder, other.path), other.text, { durable: true })
   writeFileAtomic(workspace, file, text, { durable: true })
   // A stub has no time of an edit, so another program could take its place.
-  if (findProgramFile(workspace, task) !== file) chooseProgram(workspace, task, file, at)
+  if (!wasCurrent || findProgramFile(workspace, task) !== file) chooseProgram(workspace, task, file, at)
   return { file, backups }
 }
 

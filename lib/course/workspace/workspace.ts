@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
-import { getGoFolderName, type Language } from '../track/languages.ts'
+import { getGoFolderName, goModuleFolder, type Language } from '../track/languages.ts'
 import type { Task } from '../track/task.ts'
 
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */
@@ -19,7 +19,7 @@ export const defaultWorkspaceName = 'gossip-workspace'
 /** The absolute path of the learner's file for a task, which may not exist. */
 export function taskFilePath(workspace: Workspace, task: Task, language: Language = 'ts'): string {
   // Go programs share a module, so that they can import the learner's own packages.
-  if (language === 'go') return join(workspace.folder, 'go', getGoFolderName(task), 'main.go')
+  if (language === 'go') return join(workspace.folder, goModuleFolder, getGoFolderName(task), 'main.go')
   return join(workspace.folder, basename(dirname(task.folder)), `${basename(task.folder)}.ts`)
 }
 

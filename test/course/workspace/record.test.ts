@@ -64,7 +64,14 @@ describe('the journal', () => {
     expect([...readProgress(workspace)]).toEqual([
       [
         '1.1',
-        { status: 'passed', programs: new Map([[undefined, { hasPassed: true }]]), isPartial: false, stars: 1, attempts: 1, hintsSeen: [] },
+        {
+          status: 'passed',
+          programs: new Map([[undefined, { hasPassed: true }]]),
+          isPartial: false,
+          stars: 1,
+          attempts: 1,
+          hintsSeen: [],
+        },
       ],
     ])
   })

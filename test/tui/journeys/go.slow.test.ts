@@ -48,7 +48,7 @@ describe.skipIf(!(await hasGoToolchain()))('Go in a real terminal', () => {
     const terminal = open(cwd)
     await terminal.waitForText('1-echo.ts')
     await terminal.pressAndWait('L', /0\.1-echo.main\.go/)
-    const file = join(cwd, 'gossip-workspace/go/0.1-echo/main.go')
+    const file = join(cwd, 'gossip-workspace/go-tasks/0.1-echo/main.go')
     const stub = readFileSync(file, 'utf8')
     const reply = (value: string) =>
       stub.replace(

@@ -3,7 +3,7 @@ import { findTask } from '../../../course/track/find.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { tryRefreshTypes } from '../../../course/workspace/create.ts'
-import { findTaskLanguage } from '../../../course/workspace/current-program.ts'
+import { findProgramFile, findTaskLanguage } from '../../../course/workspace/current-program.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { resetTask } from '../../../course/workspace/reset.ts'
 import { formatPath } from '../../../render/format/text.ts'
@@ -22,6 +22,7 @@ export async function run({ args: [name = ''], options, context }: ResetInvocati
   const { task } = lookup
   const from = options.from === undefined ? undefined : resolveTask(options.from, context)
   const workspace = requireWorkspace(context)
+  const previous = findProgramFile(workspace, task)
   const { file, backups, program } = from
     ? await startTaskFrom(workspace, from, task, context.date())
     : { ...resetTask(workspace, task, findTaskLanguage(workspace, task), context.date()), program: undefined }
@@ -30,6 +31,7 @@ export async function run({ args: [name = ''], options, context }: ResetInvocati
   const contents = from && program ? describeContents(program, from.number) : 'the stub'
   print(`Reset ${formatPath(file, cwd)} to ${contents}.`)
   for (const backup of backups) print(`Saved your version as ${formatPath(backup, cwd)}.`)
+  if (previous !== file) print(`That's now the task's program. ${formatPath(previous, cwd)} is unchanged.`)
   return 0
 }
 

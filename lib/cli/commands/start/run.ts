@@ -4,10 +4,11 @@ import { languageNames } from '../../../course/track/languages.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
-import { assertLanguageInstalled, chooseLanguage } from '../../../course/workspace/choose-language.ts'
+import { chooseLanguage } from '../../../course/workspace/choose-language.ts'
 import { listBrokenLinks } from '../../../course/workspace/create.ts'
 import { findUnfinishedTask } from '../../../course/workspace/current-task.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
+import { assertGoInstalled } from '../../../course/workspace/go-module.ts'
 import { buildTrackEntries, findLearner } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
 import { declareLink, manifestPath } from '../../../course/workspace/npm-manifest.ts'
@@ -25,7 +26,7 @@ export async function run({ args: [name], options, context }: StartInvocation): 
   const root = findPackageRoot()
   const track = loadTrack(root)
   const task = name === undefined ? undefined : requireTask(track, name, context.cwd)
-  if (options.lang) assertLanguageInstalled(options.lang)
+  if (options.lang === 'go') assertGoInstalled()
   const workspace = openWorkspace(root, track, options.workspace, context)
   // Without a link, the current folder may have moved away, or may lead to another workspace.
   if (!existsSync(context.cwd) || locateWorkspace(context.cwd)?.folder !== workspace.folder)

@@ -1,12 +1,13 @@
 import { posix } from 'node:path'
 import { findTaskByName } from '../../../course/track/find.ts'
+import { getGoFolderName } from '../../../course/track/languages.ts'
 import { allTasks, type Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { describeUnsupported, isDocument } from '../records/unsupported.ts'
 import { isProgram, isZip, type NamedFile, type SubmittedFile, stripExtension } from './inventory.ts'
 import type { LearnerFiles } from './learner-files.ts'
 import type { SourceReader } from './source-reader.ts'
-import { findGoHelpers, getGoFolderName } from './workspace-layout.ts'
+import { findGoHelpers } from './workspace-layout.ts'
 
 /** placed: some task's program. module: imported by one. other: not a program. unplaced: needs the teacher's attention. */
 export type FileRole = 'placed' | 'stub' | 'module' | 'other' | 'unplaced'

@@ -2,18 +2,12 @@
 
 import { basename, dirname } from 'node:path'
 import { isPathOf } from '../../../course/track/find.ts'
-import { getLanguage } from '../../../course/track/languages.ts'
+import { getGoFolderName, getLanguage } from '../../../course/track/languages.ts'
 import { allTasks, type Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import { isWithin } from '../isolation/files.ts'
 import { type SubmittedFile, stripExtension } from './inventory.ts'
 import type { SourceReader } from './source-reader.ts'
-
-/** As in "4.1-gset". */
-export function getGoFolderName(task: Task): string {
-  return basename(dirname(taskFilePath({ folder: '' }, task, 'go')))
-}
 
 /** Whether the file is where a workspace keeps the task's program, in either language. */
 export function hasWorkspacePath({ name }: SubmittedFile, task: Task): boolean {

@@ -4,12 +4,13 @@ import { strToU8, zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { languages } from '../../../../lib/course/track/languages.ts'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
-import { readProjectFiles, readStub } from '../../../../lib/course/track/stubs.ts'
+import { readStub } from '../../../../lib/course/track/stubs.ts'
 import { workspaceFiles } from '../../../../lib/course/workspace/templates.ts'
 import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
 import { hasGoToolchain } from '../../../../lib/runtime/build/go-build.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
+import { readGoModule } from '../../../support/go-module.ts'
 import { isWindows } from '../../../support/platform.ts'
 import { failing, gradeClass, gradeEcho, passing, readCsv } from './class-fixtures.ts'
 
@@ -19,16 +20,16 @@ const stubs = allTasks(loadTrack()).flatMap((task) =>
     readStub(task, language),
   ]),
 )
-const workspace = { ...workspaceFiles, ...readProjectFiles('go'), ...Object.fromEntries(stubs) }
-const moduleName = /^module (\S+)/m.exec(workspace['go/go.mod'])?.[1]
+const workspace = { ...workspaceFiles, ...readGoModule(), ...Object.fromEntries(stubs) }
+const moduleName = /^module (\S+)/m.exec(workspace['go-tasks/go.mod'])?.[1]
 
 const tsFile = '0-warm-up/1-echo.ts'
-const goFile = 'go/0.1-echo/main.go'
+const goFile = 'go-tasks/0.1-echo/main.go'
 
 /** Both are named after the task, like a program. */
 const goHelpers = {
-  'go/internal/echo/echo.go': 'package echo\n\nconst ReplyType = "echo_ok"\n',
-  'go/0.1-echo/echo.go': `package main\n\nimport "${moduleName}/internal/echo"\n\nconst replyType = echo.ReplyType\n`,
+  'go-tasks/internal/echo/echo.go': 'package echo\n\nconst ReplyType = "echo_ok"\n',
+  'go-tasks/0.1-echo/echo.go': `package main\n\nimport "${moduleName}/internal/echo"\n\nconst replyType = echo.ReplyType\n`,
 }
 const passingGo = `package main
 
