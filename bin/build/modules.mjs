@@ -89,6 +89,7 @@ export const realmSources = new Map([
     'virtual:inspector',
     () => bundleForRealm('node_modules/node-inspect-extracted/dist/inspect.js', '__inspector'),
   ],
+  ['virtual:go', () => bundleForRealm('lib/runtime/go/main.ts', '__go')],
   ['virtual:probe', () => bundleForRealm('lib/runtime/probe/main.ts', '__probe')],
 ])
 

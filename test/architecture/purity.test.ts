@@ -27,6 +27,12 @@ const exceptions = [
   { path: 'lib/runtime/inspector/main.ts', effect: 'exit', reason: 'it is a process entry point' },
   { path: 'lib/runtime/inspector/main.ts', effect: 'console', reason: 'it logs to the debugger' },
   { path: 'lib/runtime/realm/', effect: 'randomness', reason: 'it seeds Math.random' },
+  { path: 'lib/runtime/realm/nanosecond-clock.ts', effect: 'clock', reason: 'it reads the simulated one' },
+  ...['clock', 'randomness'].map((effect) => ({
+    path: 'lib/runtime/go/',
+    effect,
+    reason: 'it runs in a realm, where both are simulated',
+  })),
   ...['exit', 'clock', 'randomness'].map((effect) => ({
     path: 'lib/runtime/node-js/',
     effect,

@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { readdir, readFile } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -19,6 +19,7 @@ import {
   readCodeFrame,
 } from '../program/source-location.ts'
 import { findEncodingError } from './encoding-error.ts'
+import { writeGoOverlay } from './go-overlay.ts'
 
 const minGoMinorVersion = 21
 
@@ -101,7 +102,13 @@ export async function compileWasm(
       3,
     )
   }
-  await go(['build', '-o', output, target], cwd, env)
+  const scratch = await mkdtemp(path.join(tmpdir(), 'workbench-overlay-'))
+  try {
+    const flags = await writeGoOverlay(scratch, { ...settings, minorVersion })
+    await go(['build', '-o', output, ...flags, target], cwd, env)
+  } finally {
+    await rm(scratch, { recursive: true, force: true })
+  }
   return encodeGoProgram(await readFile(output), await readFile(script, 'utf8'))
 }
 

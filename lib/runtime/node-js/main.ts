@@ -5,15 +5,8 @@ import { isClient } from '../../simulator/protocol/message.ts'
 import { protocolViolation, truncateLine } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import { maxStdioLogLines } from '../../simulator/trace/plan.ts'
-import type {
-  LoadedProgram,
-  MessageReceiver,
-  ProcessInfo,
-  ProgramFactory,
-  WasmContext,
-} from '../realm/bridge.ts'
+import type { LoadedProgram, MessageReceiver, ProcessInfo, ProgramFactory } from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
-import { runGo } from './go.ts'
 import { startProcess } from './process.ts'
 
 export { loadModule } from './modules.ts'
@@ -25,12 +18,9 @@ export function run(
   program: ProgramFactory,
   port: NodePort,
   runtime: NodeRuntime,
-  wasm: WasmContext | undefined,
   processInfo: ProcessInfo,
 ): LoadedProgram {
   const maxLogLines = maxStdioLogLines / port.nodeIds.length
-  if (wasm !== undefined)
-    return { kind: 'stdio', receiver: runGo(program, port, runtime, { wasm, maxLogLines, processInfo }) }
   let exported: unknown
   let logLineCount = 0
   let activity = startupLabel

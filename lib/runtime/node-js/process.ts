@@ -3,11 +3,11 @@ import { unsupportedGlobalNames, virtualEntryPath } from '../program/node-js-nam
 import { consoleInputFeature } from '../program/other-runtimes.ts'
 import type { ProcessInfo } from '../realm/bridge.ts'
 import { createConsole } from '../realm/console.ts'
+import { createNanosecondClock } from '../realm/nanosecond-clock.ts'
 import { EventEmitter } from './events.ts'
 import { createFsShim } from './fs.ts'
 import { host, packageProcess } from './host.ts'
 import { loadModule, moduleFactories } from './modules.ts'
-import { createNanosecondClock } from './nanosecond-clock.ts'
 import { createReadlineModule } from './readline.ts'
 import { StdinShim, WritableShim } from './streams.ts'
 

@@ -47,6 +47,8 @@ export type HostBridge = {
   watchLog(text: string, stack?: string): void
   /** `bytes` has one character per byte. Returns the digest in hex. */
   hash(algorithm: string, bytes: string): string
+  /** Native code reads `bytes`, so no getter runs. */
+  decodeUtf8(bytes: Uint8Array): string
   loadLibrary: LibraryLoader
   fail(activity: string, error: string, stack: string): void
   dropMessage(reason: DiscardReason): void
@@ -95,15 +97,22 @@ export type WasmContext = {
   acquireMachine(create: () => object): object
 }
 
+/** What the realm gives to go/main.ts. */
+export type GoContext = Pick<NodeJsHost, 'watchesLogs' | 'watchLog'> &
+  Pick<HostBridge, 'decodeUtf8'> & { wasm: WasmContext; processInfo: ProcessInfo }
+
+/** What runs a stdin/stdout program: the Node.js shim, or the export of go/main.ts with the compiled program. */
+export type StdioShim =
+  | { kind: 'node-js'; create(host: NodeJsHost): NodeJsModule }
+  | {
+      kind: 'go'
+      run(program: ProgramFactory, port: NodePort, runtime: NodeRuntime, context: GoContext): MessageReceiver
+      module: object
+    }
+
 /** The exports of node-js/main.ts. */
 export type NodeJsModule = {
-  run(
-    program: ProgramFactory,
-    port: NodePort,
-    runtime: NodeRuntime,
-    wasm: WasmContext | undefined,
-    processInfo: ProcessInfo,
-  ): LoadedProgram
+  run(program: ProgramFactory, port: NodePort, runtime: NodeRuntime, processInfo: ProcessInfo): LoadedProgram
   loadModule(name: string): object
 }
 
@@ -126,11 +135,7 @@ export type LoadedProgram =
 /** The host's handle to one node incarnation. Arguments are host objects, which the realm must only read. */
 export type RealmInstance = {
   /** Returns an error message if the program's default export is invalid. */
-  start(
-    program: ProgramFactory,
-    nodeJs?: (host: NodeJsHost) => NodeJsModule,
-    module?: object,
-  ): string | undefined
+  start(program: ProgramFactory, shim?: StdioShim): string | undefined
   receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
   /** Fires the next immediate that is part of the current call, if any, and returns its timer for the host to clear. */

@@ -15,6 +15,7 @@ import type {
   NodeJsModule,
   ProgramFactory,
   RealmInstance,
+  StdioShim,
   WasmContext,
 } from './bridge.ts'
 import { type ConsoleStream, createConsole } from './console.ts'
@@ -71,28 +72,30 @@ export function boot(bridge: HostBridge): RealmInstance {
     clearRegExpStatics()
   }
 
-  function startProcess(
-    program: ProgramFactory,
-    nodeJs: (host: NodeJsHost) => NodeJsModule,
-    module?: object,
-  ): LoadedProgram {
-    const shim = incarnation.installShim(nodeJs)
+  function startProcess(program: ProgramFactory, shim: StdioShim): LoadedProgram {
     const identity = { id: port.id, nodeIds: [...port.nodeIds], incarnation: bridge.incarnation }
     clock.setHeadStart(chooseHeadStartMs(identity, port.random()))
     incarnation.timeOrigin = clock.now() - clock.uptime()
     const processInfo = { pid: assignPid(identity), env: copyIn(bridge.env as Json) as Environment }
-    return shim.run(program, port, runtime, module && createWasmContext(module), processInfo)
+    if (shim.kind === 'node-js')
+      return incarnation.installShim(shim.create).run(program, port, runtime, processInfo)
+    // `shim` is a host object, so it mustn't become `this`.
+    const { run, module } = shim
+    const { watchesLogs, watchLog } = incarnation.shimHost
+    const decodeUtf8 = (bytes: Uint8Array) => callHost(() => bridge.decodeUtf8(bytes))
+    const context = { wasm: createWasmContext(module), processInfo, decodeUtf8, watchesLogs, watchLog }
+    return { kind: 'stdio', receiver: run(program, port, runtime, context) }
   }
 
   return {
-    start(program, nodeJs, module) {
+    start(program, shim) {
       resume()
-      isJavaScript = module === undefined
+      isJavaScript = shim?.kind !== 'go'
       try {
         const loaded: LoadedProgram =
-          nodeJs === undefined
+          shim === undefined
             ? { kind: 'exports', exported: program(loadModule) }
-            : startProcess(program, nodeJs, module)
+            : startProcess(program, shim)
         if (loaded.kind === 'stdio') {
           receiver = loaded.receiver
           return undefined
@@ -203,6 +206,7 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     loadLibrary,
     loadModule,
     installShim,
+    shimHost,
     rejectFeature,
     timeOrigin: now() - uptime(),
   }

@@ -1,6 +1,8 @@
 import { hash } from 'node:crypto'
+import { isUint8Array } from 'node:util/types'
 import { promiseHooks, setFlagsFromString } from 'node:v8'
 import vm from 'node:vm'
+import goSource from 'virtual:go'
 import nodeJsSource from 'virtual:node-js'
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import {
@@ -17,20 +19,14 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import { decodeGoProgram, isGoProgram } from '../program/go-code.ts'
 import { compileScript, isStdioProgram, type ScriptOptions } from '../program/script.ts'
 import { programScriptName, realmScriptName } from '../program/script-names.ts'
-import type {
-  Environment,
-  HostBridge,
-  NodeJsHost,
-  NodeJsModule,
-  ProgramFactory as Script,
-} from '../realm/bridge.ts'
+import type { Environment, HostBridge, ProgramFactory as Script, StdioShim } from '../realm/bridge.ts'
 import { selectGoEnvironment } from '../realm/go-environment.ts'
 import type { CallLog, ProgramSettings, UnhandledRejection } from '../sandbox/ipc.ts'
 import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 
-type Factories = [program: Script, nodeJs?: (host: NodeJsHost) => NodeJsModule]
+type Factories = { program: Script; shim: StdioShim | undefined }
 
 /** Gets log lines as they're written, including those that the trace has no room for. */
 type LogWatcher = { readonly watchesLogs: boolean; watchLog(log: CallLog): void }
@@ -42,14 +38,18 @@ const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (code:
   .WebAssembly
 const programFrame = new RegExp(`${programScriptName}:\\d{1,9}:\\d{1,9}`)
 const emptyScript = new vm.Script('')
-let nodeJsScript: vm.Script | undefined
+const utf8Decoder = new TextDecoder()
+const shimScripts: { [Kind in StdioShim['kind']]?: vm.Script } = {}
 
-/** Compiled on first use, because most programs don't need it. */
-function getNodeJsScript(): vm.Script {
-  nodeJsScript ??= new vm.Script(`(function (__host) { ${nodeJsSource}\nreturn __nodeJs })`, {
-    filename: realmScriptName,
-  })
-  return nodeJsScript
+/** Compiled on first use, because most programs don't need one. */
+function getShimScript(kind: StdioShim['kind']): vm.Script {
+  shimScripts[kind] ??= new vm.Script(
+    kind === 'go'
+      ? `(function () { ${goSource}\nreturn __go.runGo })()`
+      : `(function (__host) { ${nodeJsSource}\nreturn __nodeJs })`,
+    { filename: realmScriptName },
+  )
+  return shimScripts[kind]
 }
 
 /**
@@ -58,8 +58,7 @@ function getNodeJsScript(): vm.Script {
  */
 export class RealmProgram implements NodeProgram {
   readonly usesStdio: boolean
-  /** The program, followed by the Node.js shim if it needs one. */
-  readonly #scripts: vm.Script[]
+  readonly #script: vm.Script
   /** Go programs only. */
   readonly #wasmModule: object | undefined
   readonly #env: Environment
@@ -88,19 +87,17 @@ export class RealmProgram implements NodeProgram {
     this.#isShared = !isolatesNodes
     this.#reusesRealms = !isolatesNodes
     this.#isInstrumented = scriptOptions.isInstrumented === true
-    const readsInput = isStdioProgram(code)
-    this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [getNodeJsScript()] : [])]
+    this.#script = compileScript(code, scriptOptions)
     const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
     this.#wasmModule = wasm && compileWasmModule(wasm)
-    this.usesStdio = readsInput
+    this.usesStdio = isStdioProgram(code)
     this.#env = wasm ? selectGoEnvironment(wasm, env) : env
     this.#pool = pool
   }
 
   run(plan: Plan, recorder: Recorder, logWatcher?: LogWatcher, recordsFrom?: number): RunEnd {
     this.#logWatcher = logWatcher
-    if (this.#isInstrumented)
-      this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1, recordsFrom)
+    if (this.#isInstrumented) this.#codeRecorder = new CodeRecorder(recorder, this.usesStdio, recordsFrom)
     const simulation = new Simulation(plan, this, this.#codeRecorder ?? recorder)
     this.#simulation = simulation
     // Like stack traces, this is worth its cost only in a run that is known to throw.
@@ -182,9 +179,9 @@ export class RealmProgram implements NodeProgram {
     )
     return {
       start: () => {
-        const [program, shim] = this.#getFactories(realm)
+        const { program, shim } = this.#getFactories(realm)
         const probe = this.#codeRecorder?.attach(host.id, realm.context)
-        return instance.start(probe ? (program(probe) as Script) : program, shim, this.#wasmModule)
+        return instance.start(probe ? (program(probe) as Script) : program, shim)
       },
       receive: instance.receive,
       fireTimer: (id) => {
@@ -220,9 +217,11 @@ export class RealmProgram implements NodeProgram {
     const existing = this.#factories.get(realm)
     if (existing !== undefined) return existing
     // Frozen, because a stack trace's call sites can reveal a factory, and all the realm's nodes share it.
-    const factories = this.#scripts.map((script) =>
-      Object.freeze(script.runInContext(realm.context)),
-    ) as Factories
+    const load = <Loaded>(script: vm.Script) => Object.freeze(script.runInContext(realm.context)) as Loaded
+    const module = this.#wasmModule
+    const factories: Factories = { program: load(this.#script), shim: undefined }
+    if (module !== undefined) factories.shim = { kind: 'go', run: load(getShimScript('go')), module }
+    else if (this.usesStdio) factories.shim = { kind: 'node-js', create: load(getShimScript('node-js')) }
     this.#factories.set(realm, factories)
     return factories
   }
@@ -279,6 +278,7 @@ function createBridge(
     watchesLogs: () => logWatcher?.watchesLogs === true,
     watchLog,
     hash: (algorithm, bytes) => hash(algorithm, Buffer.from(bytes, 'latin1')),
+    decodeUtf8: (bytes) => (isUint8Array(bytes) ? utf8Decoder.decode(bytes) : ''),
     loadLibrary: realm.loadLibrary,
     fail: (during, error, stack) =>
       host.fail({

@@ -10,6 +10,12 @@ declare module 'virtual:node-js' {
   export default source
 }
 
+/** The bundled source of go/main.ts, supplied by the build. */
+declare module 'virtual:go' {
+  const source: string
+  export default source
+}
+
 /** The bundled source of node-inspect-extracted, supplied by the build. */
 declare module 'virtual:inspector' {
   const source: string

@@ -17,7 +17,7 @@ async function buildWith(version: string, downloaded = '') {
 root=$PWD version=${version}
 if [ -n '${downloaded}' ] && [ "$GOTOOLCHAIN" != local ]; then root=$PWD/downloaded version=${downloaded}; fi
 case "$1 $2" in
-  'env -json') echo '{ "GOROOT": "'$root'", "GOCACHE": "'$PWD'", "GOVERSION": "'$version'" }' ;;
+  'env -json') echo '{ "GOROOT": "'$root'", "GOCACHE": "'$PWD'", "GOMODCACHE": "/modules", "GOVERSION": "'$version'" }' ;;
   'build -o') printf $version >> builds; : > "$3" ;;
 esac`,
   })

@@ -41,7 +41,7 @@ export async function prepareGoToolchain(tempFolder: string, isolation: Isolatio
   }
   const imports = commonPackages.map((name) => `import _ "${name}"\n`).join('')
   writeFileSync(path.join(folder, 'main.go'), `package main\n${imports}func main() {}\n`)
-  await compileWasm('main.go', folder, path.join(folder, 'main.wasm'), settings, env)
+  await compileWasm('main.go', folder, path.join(folder, 'main.wasm'), { ...settings, ...env }, env)
   const parts = toolchainParts.map((part) => path.join(GOROOT, part)).filter(existsSync)
   const mounts = Object.fromEntries([...parts, GOCACHE, modules.folder].map((source) => [source, source]))
   return { env, mounts, modules }

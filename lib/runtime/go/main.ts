@@ -3,13 +3,14 @@ import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import { StdioNode } from '../../simulator/node/stdio-node.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
-import type { MessageReceiver, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
-import { Utf8Decoder } from '../realm/text-encoding.ts'
-import { concatBytes, GoMachine } from './go-machine.ts'
-import { GoTimers } from './go-timers.ts'
-import { host } from './host.ts'
-import { createNanosecondClock } from './nanosecond-clock.ts'
-import { WritableShim } from './streams.ts'
+import { maxStdioLogLines } from '../../simulator/trace/plan.ts'
+import type { GoContext, MessageReceiver, ProgramFactory } from '../realm/bridge.ts'
+import { createNanosecondClock } from '../realm/nanosecond-clock.ts'
+import { LineReader } from './line-reader.ts'
+import { GoMachine } from './machine.ts'
+import { GoTimers } from './timers.ts'
+
+// Entry point of the script that runs Go nodes. It's evaluated once per realm, so that V8 optimizes it once for all nodes.
 
 /** Large enough for a stack trace with many goroutines. */
 const stderrTailBytes = 16_000
@@ -19,18 +20,17 @@ export function runGo(
   program: ProgramFactory,
   port: NodePort,
   runtime: NodeRuntime,
-  { wasm, maxLogLines, processInfo }: { wasm: WasmContext; maxLogLines: number; processInfo: ProcessInfo },
+  { wasm, processInfo, decodeUtf8, watchesLogs, watchLog }: GoContext,
 ): MessageReceiver {
+  const maxLogLines = maxStdioLogLines / port.nodeIds.length
   let activity = startupLabel
   // Nodes log every message, so decode this only if the program exits.
   const stderrTail = new Uint8Array(2 * stderrTailBytes)
   let size = 0
   let logLineCount = 0
-  // A write can end in the middle of a character.
-  let undecoded: Uint8Array = new Uint8Array()
-  const stdout = new WritableShim(1, (line) => node.handleLine(line))
-  const stderr = new WritableShim(2, (line) =>
-    logLineCount++ < maxLogLines ? port.log(line) : host.watchLog(line),
+  const stdout = new LineReader(decodeUtf8, (line) => node.handleLine(line))
+  const stderr = new LineReader(decodeUtf8, (line) =>
+    logLineCount++ < maxLogLines ? port.log(line) : watchLog(line),
   )
   const machine = wasm.acquireMachine(() => new GoMachine(program, wasm)) as GoMachine
   const timers = new GoTimers(runtime)
@@ -52,15 +52,9 @@ export function runGo(
     ...processInfo,
     readClock: () => (isReading ? clockOfReads() : clock()),
     onWrite(fd, bytes) {
-      if (fd === 1) {
-        const output = concatBytes(undecoded, bytes)
-        const end = output.findLastIndex((byte) => byte < 0x80) + 1
-        undecoded = output.slice(end)
-        stdout.write(decoder.decode(output.subarray(0, end)))
-        return
-      }
-      if (logLineCount < maxLogLines || host.watchesLogs()) stderr.write(decoder.decode(bytes))
-      const last = bytes.subarray(-stderrTailBytes)
+      if (fd === 1) return stdout.write(bytes)
+      if (logLineCount < maxLogLines || watchesLogs()) stderr.write(bytes)
+      const last = bytes.length > stderrTailBytes ? bytes.subarray(-stderrTailBytes) : bytes
       if (size + last.length > stderrTail.length) {
         stderrTail.copyWithin(0, size - stderrTailBytes, size)
         size = stderrTailBytes
@@ -70,7 +64,7 @@ export function runGo(
     },
     timers,
     onExit(code) {
-      const { detail, stack } = parseExit(code, decoder.decode(stderrTail.subarray(0, size)))
+      const { detail, stack } = parseExit(code, decodeUtf8(stderrTail.subarray(0, size)))
       port.fail({ message: `${port.id} ${detail}`, stack }, protocolViolation)
     },
     onError: (error) => port.fail(error, activity),
@@ -86,8 +80,6 @@ export function runGo(
     findDueTimer: () => timers.findDue(),
   }
 }
-
-const decoder = new Utf8Decoder()
 
 /** Extracts the exit reason and stack trace from the Go runtime's output. */
 function parseExit(code: number, stderrTail: string): { detail: string; stack: string } {

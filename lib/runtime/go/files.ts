@@ -30,7 +30,7 @@ const createEnoent = () => Object.assign(new Error('a simulated node has no file
 export const failWithEnoent = (...args: unknown[]) => (args.at(-1) as Callback)(createEnoent())
 
 /** The capacity of a Linux pipe, and the most that `crypto/rand` requests at once. */
-const maxTransferBytes = 65_536
+export const maxTransferBytes = 65_536
 const minPooledBytes = 1024
 
 /**

@@ -1,8 +1,8 @@
 import type { ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
+import type { PreciseTime } from '../realm/nanosecond-clock.ts'
 import { Utf8Decoder, Utf8Encoder } from '../realm/text-encoding.ts'
-import { type Callback, failWithEnoent, fsStubs, TransferBuffers } from './go-files.ts'
-import type { GoTimers } from './go-timers.ts'
-import type { PreciseTime } from './nanosecond-clock.ts'
+import { type Callback, failWithEnoent, fsStubs, maxTransferBytes, TransferBuffers } from './files.ts'
+import type { GoTimers } from './timers.ts'
 
 /** The parts of wasm_exec.js's `Go` class that we use. */
 type Go = {
@@ -10,6 +10,8 @@ type Go = {
   env: ProcessInfo['env']
   exit: (code: number) => void
   exited?: boolean
+  /** Replaced when the memory grows. */
+  mem: DataView
   _pendingEvent: object | null
   _scheduledTimeouts: Map<number, unknown>
   run(instance: object): Promise<void>
@@ -40,6 +42,7 @@ export class GoMachine {
   #unread: Uint8Array = new Uint8Array()
   /** Set while the program is blocked on stdin. Calling it resumes the program. */
   #pendingRead: (() => void) | undefined
+  #isResumingReader = false
   /** Callbacks of finished writes. Calling one from inside `fs.write` would nest the Go scheduler. */
   #finishedWrites: (() => void)[] = []
   #buffers = new TransferBuffers()
@@ -48,11 +51,14 @@ export class GoMachine {
 
   constructor(program: ProgramFactory, { WebAssembly, module }: WasmContext) {
     const globals = this.#createGlobals(WebAssembly)
-    const clock = createMonotonicClock(() => this.#host?.timers.nowMs ?? 0)
-    this.#go = new (program({ ...globals, ...clock, globalThis: globals }) as new () => Go)()
+    this.#go = new (program({ ...globals, globalThis: globals }) as new () => Go)()
     this.#go.exit = (code) => this.#host?.onExit(code)
-    const gojs = { ...this.#go.importObject.gojs, 'runtime.walltime': this.#writeWallTime }
-    this.#instance = new WebAssembly.Instance(module, { gojs }) as Instance
+    const gojs = {
+      ...this.#go.importObject.gojs,
+      'runtime.walltime': this.#writeWallTime,
+      'runtime.nanotime1': this.#writeMonotonicTime,
+    }
+    this.#instance = new WebAssembly.Instance(module, { gojs, workbench: this.#createDirectIo() }) as Instance
     const bytes = new Uint8Array(this.#instance.exports.mem.buffer)
     const words = new Int32Array(bytes.buffer)
     let used = words.length
@@ -69,6 +75,7 @@ export class GoMachine {
     if (this.#host !== undefined) bytes.fill(0, this.#initialMemory.length).set(this.#initialMemory)
     this.#unread = new Uint8Array()
     this.#pendingRead = undefined
+    this.#isResumingReader = false
     this.#finishedWrites = []
     this.#buffers = new TransferBuffers()
     this.#lastReadBuffer = undefined
@@ -89,9 +96,47 @@ export class GoMachine {
   /** Replaces the import from wasm_exec.js, which has only millisecond resolution. */
   readonly #writeWallTime = (stackPointer: number) => {
     const { ms, nanos } = (this.#host as GoHost).readClock()
-    const results = new DataView(this.#instance.exports.mem.buffer, (stackPointer >>> 0) + 8)
-    results.setBigInt64(0, BigInt(Math.floor(ms / 1000)), true)
-    results.setInt32(8, (ms % 1000) * 1e6 + nanos, true)
+    const { mem } = this.#go
+    const results = (stackPointer >>> 0) + 8
+    mem.setBigInt64(results, BigInt(Math.floor(ms / 1000)), true)
+    mem.setInt32(results + 8, (ms % 1000) * 1e6 + nanos, true)
+  }
+
+  /** Go treats 0 as no time, so the clock counts from one second before the node's `performance.timeOrigin`. */
+  readonly #writeMonotonicTime = (stackPointer: number) => {
+    const nanos = (1000 + (this.#host as GoHost).timers.nowMs) * 1e6
+    const { mem } = this.#go
+    const result = (stackPointer >>> 0) + 8
+    mem.setUint32(result, nanos, true)
+    mem.setUint32(result + 4, nanos / 2 ** 32, true)
+  }
+
+  /** The imports that ../build/go-io-patches.ts declares. A program built without it uses `fs` instead. */
+  #createDirectIo(): object {
+    const view = (address: number, length: number) =>
+      new Uint8Array(this.#go.mem.buffer, address >>> 0, length)
+    const resumeReader = () => {
+      this.#isResumingReader = true
+      this.#go._resume()
+    }
+    return {
+      write: (fd: number, address: number, length: number) => this.#write(fd, view(address, length)),
+      awaitInput: () => {
+        this.#pendingRead = resumeReader
+      },
+      isResumingReader: () => {
+        const isResuming = this.#isResumingReader
+        this.#isResumingReader = false
+        return isResuming
+      },
+      read: (address: number, length: number) =>
+        this.#consumeInput(view(address, Math.min(length, maxTransferBytes))),
+    }
+  }
+
+  #write(fd: number, bytes: Uint8Array): number {
+    if (fd === 1 || fd === 2) this.#host?.onWrite(fd, bytes)
+    return bytes.length
   }
 
   /** Returns the callback of a read or write that can complete now. */
@@ -132,13 +177,9 @@ export class GoMachine {
   }
 
   #createGlobals(WebAssembly: WasmContext['WebAssembly']): object {
-    const writeSync = (fd: number, bytes: Uint8Array) => {
-      if (fd === 1 || fd === 2) this.#host?.onWrite(fd, bytes)
-      return bytes.length
-    }
     const fs = {
       ...fsStubs,
-      writeSync,
+      writeSync: (fd: number, bytes: Uint8Array) => this.#write(fd, bytes),
       write: (
         fd: number,
         bytes: Uint8Array,
@@ -147,7 +188,7 @@ export class GoMachine {
         _position: unknown,
         callback: Callback,
       ) => {
-        const written = writeSync(fd, bytes)
+        const written = this.#write(fd, bytes)
         this.#buffers.release(bytes)
         this.#finishedWrites.push(() => callback(null, written))
       },
@@ -210,14 +251,6 @@ export class GoMachine {
 }
 
 const encoder = new Utf8Encoder()
-
-/**
- * Go derives its monotonic clock from these two. Nanoseconds since 1970 lose precision in a double, which makes timers
- * fire early, so the clock counts from one second before the node's own `performance.timeOrigin` instead.
- */
-function createMonotonicClock(now: () => number) {
-  return { performance: { now }, Date: { now: () => 1000 + now() } }
-}
 
 export function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
   if (first.length === 0) return second

@@ -1,0 +1,102 @@
+import type { GoPatch } from './go-patch.ts'
+
+// Reads of stdin and all writes call imports from ../go/machine.ts, instead of building JavaScript values and a callback.
+
+/** Handlers outgrow a new goroutine's stack several times, and each time Go copies it. */
+const maxReusedStackBytes = 32_768
+
+/** A goroutine that reads or writes waits just as long as it would for a callback from JavaScript. */
+const runtimeAdditions = `
+//go:wasmimport workbench write
+func hostWrite(fd int32, p unsafe.Pointer, n int32)
+
+//go:wasmimport workbench awaitInput
+func hostAwaitInput()
+
+//go:wasmimport workbench isResumingReader
+func hostIsResumingReader() int32
+
+//go:wasmimport workbench read
+func hostRead(p unsafe.Pointer, n int32) int32
+
+var waitingWriters gQueue
+var waitingReader *g
+
+//go:linkname writeDirectly syscall.writeDirectly
+func writeDirectly(fd int, b []byte) int {
+	hostWrite(int32(fd), unsafe.Pointer(unsafe.SliceData(b)), int32(len(b)))
+	waitingWriters.pushBack(getg())
+	gopark(nil, nil, waitReasonIOWait, traceBlockGeneric, 1)
+	return len(b)
+}
+
+// A call into JavaScript that called back, such as for fsync, has to return first.
+func canResumeWriter() bool {
+	return !waitingWriters.empty() &&
+		(len(events) == 0 || events[len(events)-1].gp.startpc == abi.FuncPCABIInternal(handleAsyncEvent))
+}
+
+//go:linkname readStdin syscall.readStdin
+func readStdin(b []byte) int {
+	hostAwaitInput()
+	waitingReader = getg()
+	gopark(nil, nil, waitReasonIOWait, traceBlockGeneric, 1)
+	return int(hostRead(unsafe.Pointer(unsafe.SliceData(b)), int32(len(b))))
+}
+
+func resumeReader() bool {
+	if hostIsResumingReader() == 0 {
+		return false
+	}
+	goready(waitingReader, 1)
+	return true
+}
+`
+
+const syscallAdditions = `
+//go:linkname writeDirectly
+func writeDirectly(fd int, b []byte) int
+
+//go:linkname readStdin
+func readStdin(b []byte) int
+`
+
+export const ioPatches: GoPatch[] = [
+  {
+    file: 'syscall/fs_js.go',
+    edits: [
+      { from: '\npackage syscall\n', to: '\npackage syscall; import _ "unsafe"\n' },
+      {
+        from: 'buf := uint8Array.New(len(b))\n\tn, err := fsCall("read", fd, buf, 0, len(b), nil)',
+        to: 'if fd == 0 { return readStdin(b), nil }; $&',
+      },
+      {
+        from: 'buf := uint8Array.New(len(b))\n\tjs.CopyBytesToJS(buf, b)\n\tn, err := fsCall("write", fd, buf, 0, len(b), nil)',
+        to: 'if fd > 0 { f.pos += int64(len(b)); return writeDirectly(fd, b), nil }; $&',
+      },
+    ],
+    additions: syscallAdditions,
+  },
+  {
+    file: 'runtime/lock_js.go',
+    edits: [
+      { from: '\npackage runtime\n', to: '\npackage runtime; import ("internal/abi"; "unsafe")\n' },
+      {
+        from: 'if len(events) == 0 {',
+        to: 'if canResumeWriter() { return waitingWriters.pop(), false }; $&',
+      },
+      { from: 'if !eventHandler() {', to: 'if !resumeReader() && !eventHandler() {' },
+    ],
+    additions: runtimeAdditions,
+  },
+  {
+    file: 'runtime/proc.go',
+    edits: [
+      { from: 'if stksize != uintptr(startingStackSize) {', to: `if stksize > ${maxReusedStackBytes} {` },
+      {
+        from: 'gp.stack.hi-gp.stack.lo != uintptr(startingStackSize) {',
+        to: 'gp.stack.hi-gp.stack.lo < uintptr(startingStackSize) {',
+      },
+    ],
+  },
+]
