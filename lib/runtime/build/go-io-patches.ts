@@ -5,7 +5,7 @@ import type { GoPatch } from './go-patch.ts'
 /** Handlers outgrow a new goroutine's stack several times, and each time Go copies it. */
 const maxReusedStackBytes = 32_768
 
-/** A goroutine that reads or writes waits just as long as it would for a callback from JavaScript. */
+/** As with a callback from JavaScript, a goroutine that writes waits until the others have blocked. That exposes races. */
 const runtimeAdditions = `
 //go:wasmimport workbench write
 func hostWrite(fd int32, p unsafe.Pointer, n int32)
@@ -16,6 +16,9 @@ func hostAwaitInput()
 //go:wasmimport workbench isResumingReader
 func hostIsResumingReader() int32
 
+//go:wasmimport workbench hasCallback
+func hostHasCallback() int32
+
 //go:wasmimport workbench read
 func hostRead(p unsafe.Pointer, n int32) int32
 
@@ -25,15 +28,21 @@ var waitingReader *g
 //go:linkname writeDirectly syscall.writeDirectly
 func writeDirectly(fd int, b []byte) int {
 	hostWrite(int32(fd), unsafe.Pointer(unsafe.SliceData(b)), int32(len(b)))
-	waitingWriters.pushBack(getg())
-	gopark(nil, nil, waitReasonIOWait, traceBlockGeneric, 1)
+	if hasOtherWork() {
+		waitingWriters.pushBack(getg())
+		gopark(nil, nil, waitReasonIOWait, traceBlockGeneric, 1)
+	}
 	return len(b)
 }
 
-// A call into JavaScript that called back, such as for fsync, has to return first.
-func canResumeWriter() bool {
-	return !waitingWriters.empty() &&
-		(len(events) == 0 || events[len(events)-1].gp.startpc == abi.FuncPCABIInternal(handleAsyncEvent))
+func hasOtherWork() bool {
+	return !runqempty(getg().m.p.ptr()) || !sched.runq.empty() || !waitingWriters.empty() || isInCallback() ||
+		gcBlackenEnabled != 0 || timeSleepUntil() <= nanotime()
+}
+
+// Whether a goroutine has called JavaScript, such as for fsync, and waits to return from its callback.
+func isInCallback() bool {
+	return len(events) > 0 && events[len(events)-1].gp.startpc != abi.FuncPCABIInternal(handleAsyncEvent)
 }
 
 //go:linkname readStdin syscall.readStdin
@@ -44,12 +53,13 @@ func readStdin(b []byte) int {
 	return int(hostRead(unsafe.Pointer(unsafe.SliceData(b)), int32(len(b))))
 }
 
-func resumeReader() bool {
-	if hostIsResumingReader() == 0 {
-		return false
+// Returns false for a timer's wake-up, as eventHandler does.
+func handleHostEvent() bool {
+	if hostIsResumingReader() != 0 {
+		goready(waitingReader, 1)
+		return true
 	}
-	goready(waitingReader, 1)
-	return true
+	return hostHasCallback() != 0 && eventHandler()
 }
 `
 
@@ -83,9 +93,9 @@ export const ioPatches: GoPatch[] = [
       { from: '\npackage runtime\n', to: '\npackage runtime; import ("internal/abi"; "unsafe")\n' },
       {
         from: 'if len(events) == 0 {',
-        to: 'if canResumeWriter() { return waitingWriters.pop(), false }; $&',
+        to: 'if !waitingWriters.empty() && !isInCallback() { return waitingWriters.pop(), false }; $&',
       },
-      { from: 'if !eventHandler() {', to: 'if !resumeReader() && !eventHandler() {' },
+      { from: 'if !eventHandler() {', to: 'if !handleHostEvent() {' },
     ],
     additions: runtimeAdditions,
   },

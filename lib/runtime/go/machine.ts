@@ -129,6 +129,7 @@ export class GoMachine {
         this.#isResumingReader = false
         return isResuming
       },
+      hasCallback: () => this.#go._pendingEvent !== null,
       read: (address: number, length: number) =>
         this.#consumeInput(view(address, Math.min(length, maxTransferBytes))),
     }

@@ -177,6 +177,7 @@ export class RealmProgram implements NodeProgram {
     const instance = realm.boot(
       createBridge(host, realm, this.#env, this.skipStackTraces, this.#codeRecorder, this.#logWatcher),
     )
+    let hasMicrotasks = true
     return {
       start: () => {
         const { program, shim } = this.#getFactories(realm)
@@ -193,7 +194,9 @@ export class RealmProgram implements NodeProgram {
       captureStack: instance.captureStack,
       drainMicrotasks: () => {
         for (;;) {
-          if (this.#usesPromises) emptyScript.runInContext(realm.context)
+          if (this.#usesPromises && hasMicrotasks) emptyScript.runInContext(realm.context)
+          // Go's only promise reports an error during startup.
+          hasMicrotasks = this.#wasmModule === undefined
           const timer = this.usesStdio ? instance.fireImmediate() : undefined
           if (timer === undefined) break
           host.clearTimer(timer)

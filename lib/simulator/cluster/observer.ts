@@ -29,7 +29,9 @@ export class StateObserver {
   #emptyReplies: (Body | undefined)[] = []
   #lastReplies: (Body | undefined)[] = []
   #lastValues: unknown[] = []
-  #known = new Set<unknown>()
+  /** The node's values, each with the number of the last full comparison that found it. */
+  readonly #known = new Map<unknown, { seenIn: number }>()
+  #diffCount = 0
   #repeated = new Set<unknown>()
   readonly #records = new Map<Value, ReplicaRecord>()
   #versions = new Map<Value, StoredVersion[]>()
@@ -165,31 +167,35 @@ export class StateObserver {
       added.add(value)
     }
     for (const value of added) {
-      this.#known.add(value)
+      this.#known.set(value, { seenIn: this.#diffCount })
       this.#lastValues.push(value)
     }
     return Array.from(added, (value) => ({ kind: 'learn', value }))
   }
 
   #diff(values: unknown[]): Observation[] {
+    if (!values.every(isValue))
+      return this.#reportInvalidValue(`${this.#config.field}[${values.findIndex((value) => !isValue(value))}]`)
     const observations: Observation[] = []
-    const known = new Set<unknown>()
-    for (let index = 0; index < values.length; index++) {
-      const value = values[index]
-      if (!isValue(value)) return this.#reportInvalidValue(`${this.#config.field}[${index}]`)
-      if (known.has(value)) {
-        if (!this.#repeated.has(value)) {
-          this.#repeated.add(value)
-          observations.push({ kind: 'repeat', value })
-        }
-        continue
+    const seenIn = ++this.#diffCount
+    let missing = this.#known.size
+    for (const value of values) {
+      const entry = this.#known.get(value)
+      if (entry === undefined) {
+        this.#known.set(value, { seenIn })
+        observations.push({ kind: 'learn', value })
+      } else if (entry.seenIn !== seenIn) {
+        entry.seenIn = seenIn
+        missing--
+      } else if (!this.#repeated.has(value)) {
+        this.#repeated.add(value)
+        observations.push({ kind: 'repeat', value })
       }
-      known.add(value)
-      if (!this.#known.has(value)) observations.push({ kind: 'learn', value })
     }
-    for (const value of this.#known)
-      if (!known.has(value)) observations.push({ kind: 'forget', value: value as Value })
-    this.#known = known
+    if (missing > 0)
+      for (const value of this.#lastValues)
+        if (this.#known.get(value)?.seenIn !== seenIn && this.#known.delete(value))
+          observations.push({ kind: 'forget', value: value as Value })
     this.#lastValues = [...values]
     return observations
   }

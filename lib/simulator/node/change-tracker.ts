@@ -35,11 +35,12 @@ export class ChangeTracker {
   }
 
   #collectValues(value: Json): void {
-    if (typeof value === 'object' && value !== null) {
+    if (Array.isArray(value)) for (const item of value) this.#collectValues(item)
+    else if (typeof value === 'object' && value !== null) {
       for (const key in value) {
-        // Object keys may be broadcast values, but array indexes can't be.
-        if (!Array.isArray(value)) this.#collectValues(key)
-        this.#collectValues((value as { [key: string]: Json })[key] as Json)
+        // Object keys may be broadcast values.
+        this.#collectValues(key)
+        this.#collectValues(value[key] as Json)
       }
     } else if ((typeof value === 'number' || typeof value === 'string') && !this.#readValues.has(value))
       this.#unreadValues.add(value)

@@ -56,7 +56,6 @@ export type StdioProgram = {
 export class StdioNode {
   readonly #port: LinePort
   readonly #program: StdioProgram
-  readonly #repliedRequests = new Set<string>()
   readonly #queued: Message[] = []
   #isReady = false
   #lastMsgId = baseMsgId
@@ -163,11 +162,8 @@ export class StdioNode {
     // Go encodes a nil slice as null, which Maelstrom treats as an empty array.
     if (body.type === 'read_ok' && isClient(dest))
       for (const field of ['messages', 'elements']) if (body[field] === null) body[field] = []
-    const request = `${dest} ${in_reply_to}`
-    const isDuplicate = this.#repliedRequests.has(request)
-    if (isClient(dest)) this.#repliedRequests.add(request)
     if (dest === harnessClientId && (in_reply_to ?? 0) >= baseMsgId) {
-      if (!isDuplicate) this.#handleQueryReply(body)
+      this.#handleQueryReply(body)
       return
     }
     const sent = typeof body.type === 'string' ? body : { type: untyped, body }
@@ -191,7 +187,9 @@ export class StdioNode {
   }
 
   #handleQueryReply({ msg_id: _id, in_reply_to: requestId = 0, ...body }: Body): void {
-    if (requestId >= this.#firstQueryId) this.#onQueryReply(requestId - this.#firstQueryId, body)
+    const index = requestId - this.#firstQueryId
+    // Only the first reply to a request of the latest query counts.
+    if (index >= 0 && this.#cachedReplies[index] === undefined) this.#onQueryReply(index, body)
   }
 
   #handleInitReply(dest: string, { msg_id: _id, in_reply_to, ...body }: Body): void {

@@ -1,23 +1,36 @@
 // Programs in other languages send 64-bit integers, which JSON.parse would round. The workbench represents
 // them as strings in BigInt notation: "1152921504606846977n".
 
-const manyDigits = /\d{16}/
+const minDigits = 16
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
 
 /** Quotes every integer in `json` that parsing would alter. */
 export function quoteBigIntegers(json: string): string {
-  if (!manyDigits.test(json)) return json
+  if (!hasManyDigits(json)) return json
   return json.replace(stringOrNumber, (token) => (losesPrecision(token) ? `"${token}n"` : token))
 }
 
 /** Undoes `quoteBigIntegers`. */
 export function unquoteBigIntegers(json: string): string {
-  if (!manyDigits.test(json)) return json
+  if (!hasManyDigits(json)) return json
   return json.replace(stringOrNumber, (token, offset: number) => {
     const digits = token.slice(1, -2)
     const isKey = json[offset + token.length] === ':'
     return token.endsWith('n"') && losesPrecision(digits) && !isKey ? digits : token
   })
+}
+
+/** Scans each window backward, and so skips most characters. A regular expression is slow on long arrays of numbers. */
+function hasManyDigits(text: string): boolean {
+  let start = 0
+  for (let index = minDigits - 1; index < text.length; index--) {
+    const code = text.charCodeAt(index)
+    if (code < 0x30 || code > 0x39) {
+      start = index + 1
+      index = start + minDigits
+    } else if (index === start) return true
+  }
+  return false
 }
 
 const losesPrecision = (text: string) => /^-?[1-9]\d{15,}$/.test(text) && `${Number(text)}` !== text
