@@ -12,6 +12,7 @@ type Go = {
   exited?: boolean
   /** Replaced when the memory grows. */
   mem: DataView
+  _exitPromise: Promise<void> | undefined
   _pendingEvent: object | null
   _scheduledTimeouts: Map<number, unknown>
   run(instance: object): Promise<void>
@@ -52,6 +53,8 @@ export class GoMachine {
   constructor(program: ProgramFactory, { WebAssembly, module }: WasmContext) {
     const globals = this.#createGlobals(WebAssembly)
     this.#go = new (program({ ...globals, globalThis: globals }) as new () => Go)()
+    // `run` would wait for it, and keep each finished simulation in memory.
+    this.#go._exitPromise = undefined
     this.#go.exit = (code) => this.#host?.onExit(code)
     const gojs = {
       ...this.#go.importObject.gojs,

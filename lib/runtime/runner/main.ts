@@ -73,7 +73,8 @@ async function runPlan(command: RunPlanCommand): Promise<void> {
     if (canIsolate) program.isolateRealms()
     end = canIsolate ? await rerun(program) : discardRun()
   }
-  if (program.skipStackTraces && (end.kind === 'threw' || rejection !== undefined)) {
+  // Go prints its own stack traces.
+  if (program.skipStackTraces && ((end.kind === 'threw' && !program.isGo) || rejection !== undefined)) {
     program.skipStackTraces = false
     // Attributing a rejection to a node requires one realm per node.
     if (rejection === undefined || !canIsolate) program.release({ reusable: false })
@@ -88,8 +89,8 @@ async function runPlan(command: RunPlanCommand): Promise<void> {
   })
   const isClean = end.kind === 'finished' && rejection === undefined
   if (isClean && command.isLive) openRun = { command, program }
-  // Clean up last, in parallel with the parent's checks.
-  else program.release({ reusable: isClean })
+  // Clean up last, in parallel with the parent's checks. An aborted Go node leaves nothing behind once its memory is reset.
+  else program.release({ reusable: isClean || (program.isGo && !program.hasModifiedRealm) })
 }
 
 /** Ends a large run without any events, because its nodes may have shared state through their realm. */

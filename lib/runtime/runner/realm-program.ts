@@ -124,6 +124,10 @@ export class RealmProgram implements NodeProgram {
     return result
   }
 
+  get isGo(): boolean {
+    return this.#wasmModule !== undefined
+  }
+
   get isShared(): boolean {
     return this.#isShared
   }
@@ -196,7 +200,7 @@ export class RealmProgram implements NodeProgram {
         for (;;) {
           if (this.#usesPromises && hasMicrotasks) emptyScript.runInContext(realm.context)
           // Go's only promise reports an error during startup.
-          hasMicrotasks = this.#wasmModule === undefined
+          hasMicrotasks = !this.isGo
           const timer = this.usesStdio ? instance.fireImmediate() : undefined
           if (timer === undefined) break
           host.clearTimer(timer)

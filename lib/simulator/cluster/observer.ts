@@ -175,7 +175,9 @@ export class StateObserver {
 
   #diff(values: unknown[]): Observation[] {
     if (!values.every(isValue))
-      return this.#reportInvalidValue(`${this.#config.field}[${values.findIndex((value) => !isValue(value))}]`)
+      return this.#reportInvalidValue(
+        `${this.#config.field}[${values.findIndex((value) => !isValue(value))}]`,
+      )
     const observations: Observation[] = []
     const seenIn = ++this.#diffCount
     let missing = this.#known.size

@@ -23,14 +23,15 @@ export function unquoteBigIntegers(json: string): string {
 /** Scans each window backward, and so skips most characters. A regular expression is slow on long arrays of numbers. */
 function hasManyDigits(text: string): boolean {
   let start = 0
-  for (let index = minDigits - 1; index < text.length; index--) {
-    const code = text.charCodeAt(index)
-    if (code < 0x30 || code > 0x39) {
-      start = index + 1
-      index = start + minDigits
-    } else if (index === start) return true
+  while (start + minDigits <= text.length) {
+    let index = start + minDigits - 1
+    while (index >= start && isDigit(text.charCodeAt(index))) index--
+    if (index < start) return true
+    start = index + 1
   }
   return false
 }
+
+const isDigit = (code: number) => code >= 0x30 && code <= 0x39
 
 const losesPrecision = (text: string) => /^-?[1-9]\d{15,}$/.test(text) && `${Number(text)}` !== text

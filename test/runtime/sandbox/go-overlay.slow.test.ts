@@ -29,61 +29,71 @@ async function build(changes: { GOVERSION?: string }) {
 }
 
 async function run(bundle: Bundle, type: string) {
-  const { observe: _, ...plan } = createPlan({ nodes: ['n1'], operations: [request(5, 'n1', type)], until: 50 })
+  const { observe: _, ...plan } = createPlan({
+    nodes: ['n1'],
+    operations: [request(5, 'n1', type)],
+    until: 50,
+  })
   const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
   return { end: trace.end, result: indexTrace(trace).operations.at(-1)?.reply?.body.result }
 }
 
 // The unpatched build is the second source. It's also what a Go newer than the tested ones gets.
-describe.skipIf(!(await hasGoToolchain()))("the patches to Go's standard library", { timeout: 600_000 }, () => {
-  let patched: Bundle
-  let unpatched: Bundle
-  beforeAll(async () => {
-    patched = await build({})
-    unpatched = await build({ GOVERSION: 'go1.999.0' })
-  }, 600_000)
+describe.skipIf(!(await hasGoToolchain()))(
+  "the patches to Go's standard library",
+  { timeout: 600_000 },
+  () => {
+    let patched: Bundle
+    let unpatched: Bundle
+    beforeAll(async () => {
+      patched = await build({})
+      unpatched = await build({ GOVERSION: 'go1.999.0' })
+    }, 600_000)
 
-  async function runBoth(type: string) {
-    const expected = await run(unpatched, type)
-    expect(expected.end.kind).toBe('finished')
-    expect(await run(patched, type)).toEqual(expected)
-    return expected.result
-  }
+    async function runBoth(type: string) {
+      const expected = await run(unpatched, type)
+      expect(expected.end.kind).toBe('finished')
+      expect(await run(patched, type)).toEqual(expected)
+      return expected.result
+    }
 
-  // If this fails with a new Go, update the patches, and then `newestTestedMinorVersion`.
-  it('apply to the installed Go, and not to an unknown version', () => {
-    const isPatched = ({ code }: Bundle) => decodeGoProgram(code).wasm.includes('awaitInput')
-    expect([patched, unpatched].map(isPatched)).toEqual([true, false])
-  })
+    // If this fails with a new Go, update the patches, and then `newestTestedMinorVersion`.
+    it('apply to the installed Go, and not to an unknown version', () => {
+      const isPatched = ({ code }: Bundle) => decodeGoProgram(code).wasm.includes('awaitInput')
+      expect([patched, unpatched].map(isPatched)).toEqual([true, false])
+    })
 
-  it('are left out for a downloaded toolchain, or if the source differs', async () => {
-    const { settings } = await selectWasmToolchain(folder)
-    const toolchain = { ...settings, minorVersion: 21 }
-    const changed = createTempDir({ 'src/syscall/fs_js.go': '\npackage syscall\n' })
-    expect(await writeGoOverlay(folder, toolchain)).toContain('-overlay')
-    expect(await writeGoOverlay(folder, { ...toolchain, GOMODCACHE: path.dirname(settings.GOROOT) })).toEqual([])
-    expect(await writeGoOverlay(folder, { ...toolchain, GOROOT: changed })).toEqual([])
-  })
+    it('are left out for a downloaded toolchain, or if the source differs', async () => {
+      const { settings } = await selectWasmToolchain(folder)
+      const toolchain = { ...settings, minorVersion: 21 }
+      const changed = createTempDir({ 'src/syscall/fs_js.go': '\npackage syscall\n' })
+      expect(await writeGoOverlay(folder, toolchain)).toContain('-overlay')
+      expect(
+        await writeGoOverlay(folder, { ...toolchain, GOMODCACHE: path.dirname(settings.GOROOT) }),
+      ).toEqual([])
+      expect(await writeGoOverlay(folder, { ...toolchain, GOROOT: changed })).toEqual([])
+    })
 
-  it('give the same values and errors for valid and invalid JSON', async () => {
-    expect(JSON.stringify(await runBoth('json'))).toContain('[1,20,300,0,4]')
-  })
+    it('give the same values and errors for valid and invalid JSON', async () => {
+      expect(JSON.stringify(await runBoth('json'))).toContain('[1,20,300,0,4]')
+    })
 
-  it('run other goroutines between a check and an act that a write separates', async () => {
-    const steps = (await runBoth('interleave')) as string[]
-    expect(steps.slice(0, 3).sort()).toEqual(['a checks', 'b checks', 'c checks'])
-  })
+    it('run other goroutines between a check and an act that a write separates', async () => {
+      const steps = (await runBoth('interleave')) as string[]
+      expect(steps.slice(0, 3).sort()).toEqual(['a checks', 'b checks', 'c checks'])
+    })
 
-  it("let a loop that only logs end when it's told to", async () => {
-    expect(Math.max(...((await runBoth('spin')) as number[]))).toBeLessThan(100)
-  })
+    it("let a loop that only logs end when it's told to", async () => {
+      expect(Math.max(...((await runBoth('spin')) as number[]))).toBeLessThan(100)
+    })
 
-  it('report a deadlock after a write', async () => {
-    const line = source.split('\n').findIndex((text) => text.includes('<-make(chan int)')) + 1
-    for (const bundle of [unpatched, patched])
-      expect((await run(bundle, 'deadlock')).end).toMatchObject({
-        error: expect.stringContaining('deadlock!'),
-        location: { line },
-      })
-  })
-})
+    it('report a deadlock after a write', async () => {
+      const line = source.split('\n').findIndex((text) => text.includes('<-make(chan int)')) + 1
+      for (const bundle of [unpatched, patched])
+        expect((await run(bundle, 'deadlock')).end).toMatchObject({
+          error: expect.stringContaining('deadlock!'),
+          location: { line },
+        })
+    })
+  },
+)

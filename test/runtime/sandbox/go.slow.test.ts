@@ -81,6 +81,10 @@ func main() {
 			reply(map[string]any{"type": "process_ok", "pid": os.Getpid(), "nanos": nanos, "mode": os.Getenv("MODE")})
 		case "long":
 			reply(map[string]any{"type": "long_ok", "text": strings.Repeat("€", 50_000)})
+		case "stray":
+			for {
+				json.NewEncoder(os.Stdout).Encode(message{id, "n99", map[string]any{"type": "stray"}})
+			}
 		case "fatal":
 			go log.New(os.Stderr, "", 0).Fatal("no config")
 		case "index":
@@ -184,6 +188,22 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     const { end } = await run(request(5, 'n1', type))
     expect(end).toMatchObject({ kind: 'threw', at: 5, error: expect.stringMatching(pattern) })
   })
+
+  it.each(['index', 'exit', 'lock', 'stray'])(
+    'runs the same on an instance that "%s" has aborted',
+    async (type) => {
+      const operations = [
+        broadcast(0, 'n1', 7),
+        request(20, 'n1', 'sleep'),
+        request(30, 'n1', 'process', 'c3'),
+      ]
+      const expected = await run(...operations)
+      const aborted = await run(request(5, 'n1', type))
+      expect(aborted.end.kind).not.toBe('finished')
+      expect((await run(request(5, 'n1', type))).events).toEqual(aborted.events)
+      expect(await run(...operations)).toEqual(expected)
+    },
+  )
 
   it("doesn't keep a copy of its 4 MB input buffer for every read", async () => {
     const trace = await run(...Array.from({ length: 300 }, (_, index) => read(index, 'n1', `c${index + 1}`)))

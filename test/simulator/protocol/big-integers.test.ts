@@ -15,3 +15,10 @@ it('numbers that parse exactly are not quoted', () => {
     1 + 2 ** -52,
   ])
 })
+
+it('finds the shortest inexact integer at any offset', () => {
+  for (let offset = 0; offset < 40; offset++) {
+    const padding = ' '.repeat(offset)
+    expect(quoteBigIntegers(`${padding}9007199254740993`)).toBe(`${padding}"9007199254740993n"`)
+  }
+})
