@@ -37,8 +37,8 @@ export type GoHost = ProcessInfo & {
 export class GoMachine {
   readonly #instance: Instance
   readonly #go: Go
-  /** Excludes trailing zeros. */
-  readonly #initialMemory: Uint8Array
+  readonly #module: object
+  readonly #instantiate: () => Instance
   #host: GoHost | undefined
   #unread: Uint8Array = new Uint8Array()
   /** Set while the program is blocked on stdin. Calling it resumes the program. */
@@ -61,12 +61,10 @@ export class GoMachine {
       'runtime.walltime': this.#writeWallTime,
       'runtime.nanotime1': this.#writeMonotonicTime,
     }
-    this.#instance = new WebAssembly.Instance(module, { gojs, workbench: this.#createDirectIo() }) as Instance
-    const bytes = new Uint8Array(this.#instance.exports.mem.buffer)
-    const words = new Int32Array(bytes.buffer)
-    let used = words.length
-    while (used > 0 && words[used - 1] === 0) used--
-    this.#initialMemory = bytes.slice(0, 4 * used)
+    const imports = { gojs, workbench: this.#createDirectIo() }
+    this.#module = module
+    this.#instantiate = () => new WebAssembly.Instance(module, imports) as Instance
+    this.#instance = this.#instantiate()
   }
 
   get isAwaitingInput(): boolean {
@@ -74,8 +72,7 @@ export class GoMachine {
   }
 
   start(host: GoHost): void {
-    const bytes = new Uint8Array(this.#instance.exports.mem.buffer)
-    if (this.#host !== undefined) bytes.fill(0, this.#initialMemory.length).set(this.#initialMemory)
+    if (this.#host !== undefined) this.#resetMemory()
     this.#unread = new Uint8Array()
     this.#pendingRead = undefined
     this.#isResumingReader = false
@@ -94,6 +91,12 @@ export class GoMachine {
   writeStdin(text: string): void {
     this.#unread = concatBytes(this.#unread, encoder.encode(text))
     this.#runUntilBlocked()
+  }
+
+  #resetMemory(): void {
+    const initial = initialMemories.get(this.#module) ?? copyUsedMemory(this.#instantiate())
+    initialMemories.set(this.#module, initial)
+    new Uint8Array(this.#instance.exports.mem.buffer).fill(0, initial.length).set(initial)
   }
 
   /** Replaces the import from wasm_exec.js, which has only millisecond resolution. */
@@ -255,6 +258,17 @@ export class GoMachine {
 }
 
 const encoder = new Utf8Encoder()
+
+/** By module. One is copied only when an instance is first reused, which never happens with isolated nodes. */
+const initialMemories = new WeakMap<object, Uint8Array>()
+
+/** Leaves out trailing zeros. */
+function copyUsedMemory({ exports }: Instance): Uint8Array {
+  const words = new Int32Array(exports.mem.buffer)
+  let used = words.length
+  while (used > 0 && words[used - 1] === 0) used--
+  return new Uint8Array(words.buffer.slice(0, 4 * used))
+}
 
 export function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
   if (first.length === 0) return second

@@ -237,7 +237,7 @@ export class RealmProgram implements NodeProgram {
 /** Removes the module's prototype, which would expose host objects to the program. */
 function compileWasmModule(wasm: Buffer): object {
   // Delay optimization: most runs end before it pays off.
-  setFlagsFromString('--wasm-tiering-budget=60000000')
+  setFlagsFromString('--wasm-tiering-budget=200000000')
   return Object.setPrototypeOf(new Module(wasm), null)
 }
 
