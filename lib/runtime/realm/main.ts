@@ -80,10 +80,16 @@ export function boot(bridge: HostBridge): RealmInstance {
     if (shim.kind === 'node-js')
       return incarnation.installShim(shim.create).run(program, port, runtime, processInfo)
     // `shim` is a host object, so it mustn't become `this`.
-    const { run, module } = shim
+    const { run, module, reusesInstances } = shim
     const { watchesLogs, watchLog } = incarnation.shimHost
     const decodeUtf8 = (bytes: Uint8Array) => callHost(() => bridge.decodeUtf8(bytes))
-    const context = { wasm: createWasmContext(module), processInfo, decodeUtf8, watchesLogs, watchLog }
+    const context = {
+      wasm: createWasmContext(module, reusesInstances),
+      processInfo,
+      decodeUtf8,
+      watchesLogs,
+      watchLog,
+    }
     return { kind: 'stdio', receiver: run(program, port, runtime, context) }
   }
 
@@ -234,7 +240,7 @@ function createClock(bridge: HostBridge) {
 const machines = new WeakMap<object, object[]>()
 const releaseCallbacks: (() => void)[] = []
 
-function createWasmContext(module: object): WasmContext {
+function createWasmContext(module: object, reusesInstances: boolean): WasmContext {
   const idle = machines.get(module) ?? []
   machines.set(module, idle)
   return {
@@ -242,7 +248,7 @@ function createWasmContext(module: object): WasmContext {
     module,
     acquireMachine(create) {
       const machine = idle.pop() ?? create()
-      releaseCallbacks.push(() => idle.push(machine))
+      if (reusesInstances) releaseCallbacks.push(() => idle.push(machine))
       return machine
     },
   }

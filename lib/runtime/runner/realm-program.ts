@@ -16,7 +16,7 @@ import { Simulation } from '../../simulator/cluster/simulate.ts'
 import { defaultJsonFactory } from '../../simulator/protocol/json-copy.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { decodeGoProgram, isGoProgram } from '../program/go-code.ts'
+import { canReuseInstance, decodeGoProgram, isGoProgram } from '../program/go-code.ts'
 import { compileScript, isStdioProgram, type ScriptOptions } from '../program/script.ts'
 import { programScriptName, realmScriptName } from '../program/script-names.ts'
 import type { Environment, HostBridge, ProgramFactory as Script, StdioShim } from '../realm/bridge.ts'
@@ -60,7 +60,7 @@ export class RealmProgram implements NodeProgram {
   readonly usesStdio: boolean
   readonly #script: vm.Script
   /** Go programs only. */
-  readonly #wasmModule: object | undefined
+  readonly #wasm: { module: object; reusesInstances: boolean } | undefined
   readonly #env: Environment
   readonly #pool: RealmPool
   readonly #inUse: { node: string; realm: PooledRealm }[] = []
@@ -89,7 +89,7 @@ export class RealmProgram implements NodeProgram {
     this.#isInstrumented = scriptOptions.isInstrumented === true
     this.#script = compileScript(code, scriptOptions)
     const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
-    this.#wasmModule = wasm && compileWasmModule(wasm)
+    this.#wasm = wasm && { module: compileWasmModule(wasm), reusesInstances: canReuseInstance(wasm) }
     this.usesStdio = isStdioProgram(code)
     this.#env = wasm ? selectGoEnvironment(wasm, env) : env
     this.#pool = pool
@@ -125,7 +125,7 @@ export class RealmProgram implements NodeProgram {
   }
 
   get isGo(): boolean {
-    return this.#wasmModule !== undefined
+    return this.#wasm !== undefined
   }
 
   get isShared(): boolean {
@@ -193,7 +193,7 @@ export class RealmProgram implements NodeProgram {
         this.#codeRecorder?.recordTimer({ kind: 'fired', id })
         instance.fireTimer(id)
       },
-      findDueTimer: this.#wasmModule && instance.findDueTimer,
+      findDueTimer: this.#wasm && instance.findDueTimer,
       query: instance.query,
       captureStack: instance.captureStack,
       drainMicrotasks: () => {
@@ -225,9 +225,8 @@ export class RealmProgram implements NodeProgram {
     if (existing !== undefined) return existing
     // Frozen, because a stack trace's call sites can reveal a factory, and all the realm's nodes share it.
     const load = <Loaded>(script: vm.Script) => Object.freeze(script.runInContext(realm.context)) as Loaded
-    const module = this.#wasmModule
     const factories: Factories = { program: load(this.#script), shim: undefined }
-    if (module !== undefined) factories.shim = { kind: 'go', run: load(getShimScript('go')), module }
+    if (this.#wasm) factories.shim = { kind: 'go', run: load(getShimScript('go')), ...this.#wasm }
     else if (this.usesStdio) factories.shim = { kind: 'node-js', create: load(getShimScript('node-js')) }
     this.#factories.set(realm, factories)
     return factories

@@ -9,7 +9,7 @@ import {
   toBundleResult,
 } from '../../../lib/runtime/build/go-build.ts'
 import { writeGoOverlay } from '../../../lib/runtime/build/go-overlay.ts'
-import { decodeGoProgram } from '../../../lib/runtime/program/go-code.ts'
+import { canReuseInstance, decodeGoProgram } from '../../../lib/runtime/program/go-code.ts'
 import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
@@ -61,6 +61,11 @@ describe.skipIf(!(await hasGoToolchain()))(
     it('apply to the installed Go, and not to an unknown version', () => {
       const isPatched = ({ code }: Bundle) => decodeGoProgram(code).wasm.includes('awaitInput')
       expect([patched, unpatched].map(isPatched)).toEqual([true, false])
+    })
+
+    it('leave instances reusable, from Go 1.24 on', async () => {
+      const { GOVERSION } = (await selectWasmToolchain(folder)).settings
+      expect(canReuseInstance(decodeGoProgram(patched.code).wasm)).toBe(!/^go1\.2[123]\b/.test(GOVERSION))
     })
 
     it('are left out for a downloaded toolchain, or if the source differs', async () => {
