@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
+import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -102,14 +102,20 @@ export async function compileWasm(
       3,
     )
   }
-  const scratch = await mkdtemp(path.join(tmpdir(), 'workbench-overlay-'))
+  // Each build has its own output, because a canceled one may finish last. Go skips linking if that file is up to date.
+  await mkdir(path.dirname(output), { recursive: true })
+  const scratch = await mkdtemp(`${output}-`)
+  const built = path.join(scratch, 'main.wasm')
   try {
+    if (existsSync(output)) await copyFile(output, built)
     const flags = await writeGoOverlay(scratch, { ...settings, minorVersion })
-    await go(['build', '-o', output, ...flags, target], cwd, env)
+    await go(['build', '-o', built, ...flags, target], cwd, env)
+    const wasm = await readFile(built)
+    await rename(built, output)
+    return encodeGoProgram(wasm, await readFile(script, 'utf8'))
   } finally {
     await rm(scratch, { recursive: true, force: true })
   }
-  return encodeGoProgram(await readFile(output), await readFile(script, 'utf8'))
 }
 
 /** Stack frames below `sourceRoot` count as the learner's code. */
