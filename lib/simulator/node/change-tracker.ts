@@ -22,8 +22,7 @@ export class ChangeTracker {
   }
 
   recordMessage(body: Body): void {
-    // No read ever returns a setting, so it would force a read after every later event.
-    if (body.type === 'topology' || body.type === 'configure') return
+    if (body.type === 'topology') return
     for (const field in body) if (!isHeader(field)) this.#collectValues(body[field] as Json)
   }
 
