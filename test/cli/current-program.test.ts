@@ -142,6 +142,17 @@ describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
     expect(packages).toBe('gossip/1.1-basic-broadcast\n')
   })
 
+  it('keeps the choice when Git writes the other file again, as it was', async () => {
+    const { cwd, edit } = await setUp()
+    edit(script, 2)
+    await runWorkbench('start 1.1 --lang go', { cwd })
+    edit(goStub, 3)
+    writeFileSync(join(cwd, script), readFileSync(join(cwd, script)))
+    expect(await findRow(cwd)).toMatchObject({ file: goStub })
+    edit(script)
+    expect(await findRow(cwd)).toMatchObject({ file: script })
+  })
+
   it('restores a missing stub, but not a language whose folder was deleted', async () => {
     const { cwd } = await setUp()
     await runWorkbench('start --lang go', { cwd })

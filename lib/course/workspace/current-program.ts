@@ -2,6 +2,7 @@
  * A task can have several programs: its file in each language, and any Go file that the learner has graded for it. The
  * current one is whichever they last edited, graded or chose. It's derived from the journal and the files' times.
  */
+import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join, relative, resolve, sep } from 'node:path'
 import { ignoreUserError } from '../../common/user-error.ts'
@@ -19,22 +20,27 @@ export function findProgramFile(workspace: Workspace, task: Task): string {
   const choices = listChoices(workspace, task, entries)
   const files = listFiles(workspace, task, choices)
   if (files.length === 1) return taskFilePath(workspace, task)
-  // One unreadable file must not block the others.
-  const started = files.filter((file) => ignoreUserError(() => readEditTime(file, task)) !== undefined)
+  const started = files.filter((file) => isStarted(file, task))
   if (started.length === 0) {
     const { language, at } = findChosenLanguage(workspace, entries)
     return choices.findLast((choice) => choice.at > at)?.file ?? taskFilePath(workspace, task, language)
   }
-  const times = new Map(files.map((file) => [file, readFileTime(file)]))
+  const left = entries
+    .filter((entry) => entry.kind === 'program')
+    .findLast((entry) => entry.task === task.number)?.left
   const edits = started.map((file) => {
-    const at = times.get(file) ?? 0
-    // Git and `cp` write several programs at once, and an archive from another time zone can date a file in the future.
-    const isCopy =
-      at > Date.now() + maxCopyMs ||
-      files.some((other) => other !== file && Math.abs((times.get(other) ?? 0) - at) < maxCopyMs)
-    return { file, at: isCopy || isShared(workspace, task, file, entries) ? 0 : at }
+    const isEdit =
+      !isCopied(file, files) && !left?.includes(hashFile(file)) && !isShared(workspace, task, file, entries)
+    return { file, at: isEdit ? readFileTime(file) : 0 }
   })
   return [...edits, ...choices].reduce((latest, event) => (event.at >= latest.at ? event : latest)).file
+}
+
+/** Git and `cp` write several programs at once, and an archive from another time zone can date a file in the future. */
+function isCopied(file: string, files: string[]): boolean {
+  const at = readFileTime(file)
+  const isSimultaneous = (other: string) => other !== file && Math.abs(readFileTime(other) - at) < maxCopyMs
+  return at > Date.now() + maxCopyMs || files.some(isSimultaneous)
 }
 
 /** No learner saves two programs within this time. */
@@ -42,6 +48,15 @@ const maxCopyMs = 100
 
 function readFileTime(file: string): number {
   return existsSync(file) ? (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) : 0
+}
+
+function hashFile(file: string): string {
+  return createHash('sha256').update(readFileSync(file)).digest('hex').slice(0, 8)
+}
+
+function isStarted(file: string, task: Task): boolean {
+  // One unreadable file must not block the others.
+  return ignoreUserError(() => readEditTime(file, task)) !== undefined
 }
 
 /** Whether another task uses a file that isn't this task's own. An edit of it is probably about that task. */
@@ -72,7 +87,11 @@ export function chooseProgram(
   language?: Language,
 ): void {
   const program = nameProgram(workspace, task, file)
-  appendEntry(workspace, { kind: 'program', task: task.number, at, program, language })
+  const others = listProgramFiles(workspace, task).filter(
+    (other) => resolveLinks(other) !== resolveLinks(file),
+  )
+  const left = others.filter((other) => isStarted(other, task)).map(hashFile)
+  appendEntry(workspace, { kind: 'program', task: task.number, at, program, language, left })
 }
 
 /** The language of the task's own file at this path, or undefined for a program that's kept elsewhere. */

@@ -39,6 +39,8 @@ export type TaskEntry =
       at: string
       program: GradingAttempt['program']
       language?: Language | undefined
+      /** Hashes of the programs that they left. Git may write those again, which isn't an edit. */
+      left?: string[] | undefined
     }
   | { kind: 'solution'; task: string; at: string }
   | { kind: 'challenge'; task: string; at: string; slug: string }
@@ -251,7 +253,8 @@ function parseEntry(fields: JournalFields): WithEveryField<JournalEntry> | undef
       return typeof slug === 'string' ? { kind, task, at, slug } : undefined
     case 'program': {
       const language = languages.find((name) => name === fields.language)
-      return { kind, task, at, program: typeof program === 'string' ? program : undefined, language }
+      const left = isStringArray(fields.left) ? fields.left : undefined
+      return { kind, task, at, program: typeof program === 'string' ? program : undefined, language, left }
     }
     case 'solution':
       return { kind, task, at }
