@@ -3,7 +3,7 @@ import { announceProgram } from '../../../../cli/printing/announce-program.ts'
 import { openSandbox } from '../../../../cli/programs/open-sandbox.ts'
 import { resolveRun } from '../../../../cli/programs/resolve-run.ts'
 import { UserError } from '../../../../common/user-error.ts'
-import { loadTrack } from '../../../../course/track/load.ts'
+import { allTasks, loadTrack } from '../../../../course/track/load.ts'
 import { resolveTask } from '../../../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../../../course/workspace/learner.ts'
 import { writeGeneratedFile } from '../../../../course/workspace/user-files.ts'
@@ -46,7 +46,7 @@ async function loadResult(
     throw new UserError('no-run', '--file requires a run ID. `npx workbench grade` lists the failed runs.')
   const workspace = requireWorkspace(context)
   const task =
-    name === undefined ? findLastGradedTask(loadTrack().tasks, workspace) : resolveTask(name, context)
+    name === undefined ? findLastGradedTask(allTasks(loadTrack()), workspace) : resolveTask(name, context)
   const result = task === undefined ? undefined : loadLastResult(task, workspace)
   if (result === undefined)
     throw new UserError(
