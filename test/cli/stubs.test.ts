@@ -63,6 +63,7 @@ it.each([
 
 it("lists a Go program's failure, although the task's file is a stub", async () => {
   const { cwd, workspace } = await setUp(oldStub)
+  writeFileSync(join(workspace.folder, 'main.go'), 'package main\n')
   appendEntry(workspace, {
     kind: 'attempt',
     task: '1.1',

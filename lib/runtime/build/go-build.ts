@@ -284,7 +284,9 @@ export async function parseGoErrors(
   const otherErrors = others.map(([text]) => ` Also ${text.replace(/^\.\//, '')}.`).join('')
   // Another package's file may have the same name as the program's.
   const folder =
-    path.dirname(location.file) === path.dirname(file) ? '' : `${path.basename(path.dirname(location.file))}/`
+    path.dirname(location.file) === path.resolve(path.dirname(file))
+      ? ''
+      : `${path.basename(path.dirname(location.file))}/`
   const message = `${folder}${formatLocation(location)}: ${reason}.${otherErrors}`
   if (!mayRead(location.file)) return { message }
   const frame = await readCodeFrame(location)

@@ -118,8 +118,8 @@ describe.each([
       const keymap = getKeymap(before.state)
       const keys = [...listOffered(keymap), ...listOffered(keymap, 'above-footer')].flatMap(getKeys)
       expect(keys).toEqual(expect.arrayContaining([...'ghwe']))
-      // Grading again ends on the same screen.
-      for (const key of keys.filter((other) => other !== 'g' || !route.includes('g'))) {
+      // Grading again ends on the same screen, and so does switching the language.
+      for (const key of keys.filter((other) => other !== 'L' && (other !== 'g' || !route.includes('g')))) {
         const { state, place } = await follow(learner, [...route, key])
         const pressed = [...route, key].join(' ')
         const table = tableSlot.find(state)

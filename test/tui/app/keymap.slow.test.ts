@@ -173,6 +173,7 @@ it('runs the same command for a character key on every screen', () => {
   // These screens keep separate state, so one meaning takes several commands.
   expect(Object.fromEntries(Object.entries(commands).filter(([, kinds]) => kinds.size > 1))).toEqual({
     '/': new Set(['track-search', 'study-search']),
+    L: new Set(['press-on-task', 'language']),
     a: new Set(['challenge-list', 'challenge']),
     e: new Set(['press-on-task', 'edit']),
     g: new Set(['press-on-task', 'grade']),

@@ -185,6 +185,12 @@ export async function createWorlds() {
         watchers.set(onChange, file)
         return () => void watchers.delete(onChange)
       },
+      watchTask(task, onChange) {
+        watchers.set(onChange, real.getFile(task))
+        return () => void watchers.delete(onChange)
+      },
+      // Go is too slow for thousands of journeys, and go.slow.test.ts covers it.
+      chooseLanguage() {},
       playground: {
         ...real.playground,
         load: (...args) => watchWork(real.playground.load(...args)),
