@@ -48,3 +48,11 @@ it("doesn't guess what a set's gossip meant", async () => {
   )
   expect(comparison?.rows.map(({ role }) => role)).toEqual(['had', 'expected', 'has'])
 })
+
+it('gives the writer of each value in a tie, and of no stored value otherwise', async () => {
+  const task = '4-epidemic-crdts/3-lww-kv'
+  const [tie] = await findComparisons(task, 'no-tie-breaker', 'script')
+  expect(tie?.rows.filter(({ node }) => node === undefined)).toEqual([])
+  const [older] = await findComparisons(task, 'last-arrival-wins', 'partition')
+  expect(older?.rows.filter(({ node }) => node === undefined).map(({ role }) => role)).toEqual(['had', 'has'])
+})

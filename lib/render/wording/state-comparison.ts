@@ -1,6 +1,11 @@
 import { abbreviateValue } from '../../common/abbreviate.ts'
 import { formatClockReading, formatTime, formatValue } from '../../common/format.ts'
-import type { StateComparison, StateReason, StateRow } from '../../rules/checks/state-comparison.ts'
+import {
+  isTie,
+  type StateComparison,
+  type StateReason,
+  type StateRow,
+} from '../../rules/checks/state-comparison.ts'
 import { formatVector } from '../../simulator/protocol/version-vector.ts'
 import { sanitize } from '../format/text.ts'
 
@@ -10,8 +15,8 @@ const reasonLabels: Record<StateReason, string> = {
   dominated: 'dominated',
   later: 'higher ts: wins',
   earlier: 'lower ts: loses',
-  'wins-tie': 'wins the tie by node ID',
-  'loses-tie': 'loses the tie by node ID',
+  'wins-tie': 'wins the tie',
+  'loses-tie': 'loses the tie',
   equal: "equal: doesn't win",
   'client-write': "a client's write always wins",
   context: "the client's context",
@@ -42,19 +47,33 @@ export type ComparisonTable = {
   rows: { cells: string[]; note: string; isWrong: boolean }[]
 }
 
+/** A tie quotes both IDs, because they compare as strings: "n2" > "n10". */
+function describeReason(row: StateRow, rows: StateRow[]): string {
+  if (row.reason === undefined) return ''
+  const label = reasonLabels[row.reason]
+  const rival = rows.find(({ role }) => role === 'had')?.node
+  if (!isTie(row) || rival === undefined) return label
+  const order = row.reason === 'wins-tie' ? '>' : '<'
+  return sanitize(`${label}: ${formatValue(row.node)} ${order} ${formatValue(rival)}`)
+}
+
 export function tabulateComparison({ node, subject, rows }: StateComparison): ComparisonTable {
   const used = Object.entries(columns).filter(([, format]) => rows.some(format))
-  const isSet = rows.some(({ element }) => element)
+  const headings: Record<string, string> = {
+    value: rows.some(({ element }) => element) ? 'element' : 'value',
+    // A stored value has a node in a tie, but that's the one in its write. Reads don't show which one the replica kept.
+    node: rows.some(isTie) ? 'written by' : 'node',
+  }
   return {
     head: [
       `${abbreviateValue(formatValue(subject), maxSubjectWidth, '...')} at ${node}`,
-      ...used.map(([heading]) => (isSet && heading === 'value' ? 'element' : heading)),
+      ...used.map(([heading]) => headings[heading] ?? heading),
     ],
     rows: rows.map((row, index) => {
       const label = row.role === rows[index - 1]?.role ? '' : row.role
       return {
         cells: [label, ...used.map(([, format]) => sanitize(format(row) ?? ''))],
-        note: row.reason ? reasonLabels[row.reason] : '',
+        note: describeReason(row, rows),
         isWrong: label === 'has' || label === 'assigned',
       }
     }),

@@ -1,15 +1,17 @@
 import { isDeepStrictEqual } from 'node:util'
+import { pick } from 'es-toolkit/object'
 import { isClient } from '../../simulator/protocol/message.ts'
 import { areVectorsEqual } from '../../simulator/protocol/version-vector.ts'
 import type { StoredVersion, TraceEvent } from '../../simulator/trace/event.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import type { Run } from './run.ts'
-import type { StateComparison, StateRow } from './state-comparison.ts'
+import { isTie, type StateComparison, type StateRow } from './state-comparison.ts'
 
 /**
  * A check takes each value's timestamp, writer, clock and vector from the original write, but a buggy node may have
  * stored or sent others. So a stored value gets only the timestamp or vector that a read returned with it, and a value
- * from a peer keeps a timestamp, writer or vector only if the message had it.
+ * from a peer keeps a timestamp, writer or vector only if the message had it. In a tie, a stored value keeps its writer
+ * and that writer's clock, which are facts about the write, because they decide.
  */
 export function omitUnseenFields(
   run: Run,
@@ -25,14 +27,18 @@ export function omitUnseenFields(
       .findLast(({ id, cause }) => id < trigger.id || (role === 'has' && cause === trigger.id))?.version
   }
   const isFromPeer = trigger.kind === 'deliver' && !isClient(trigger.src)
-  const rows = comparison.rows.map((row) => {
-    if (row.role === 'had' || row.role === 'has') return toStoredRow(row, findVersion(row))
-    if (row.role === 'received' && isFromPeer) return keepSentFields(row, run.messageOf(trigger).event.body)
-    return row
-  })
+  const sentRows = comparison.rows.map((row) =>
+    row.role === 'received' && isFromPeer ? keepSentFields(row, run.messageOf(trigger).event.body) : row,
+  )
   // The reasons compare versions as they were written, so they could contradict a version that the node changed.
   const isRestamped = comparison.rows.some((row) => row.role === 'had' && differsFrom(row, findVersion(row)))
-  return { ...comparison, rows: isRestamped ? rows.map(({ reason: _, ...row }) => row) : rows }
+  const reasonedRows = isRestamped ? sentRows.map(({ reason: _, ...row }) => row) : sentRows
+  const rows = reasonedRows.map((row: StateRow) => {
+    if (row.role !== 'had' && row.role !== 'has') return row
+    const stored = toStoredRow(row, findVersion(row))
+    return reasonedRows.some(isTie) ? { ...stored, ...pick(row, ['node', 'clock']) } : stored
+  })
+  return { ...comparison, rows }
 }
 
 function toStoredRow(written: StateRow, version: StoredVersion | undefined): StateRow {

@@ -54,6 +54,9 @@ export const stateReasons = [
 
 export type StateReason = (typeof stateReasons)[number]
 
+/** Whether node IDs decide between this row's version and the one that the replica had. */
+export const isTie = ({ reason }: StateRow): boolean => reason === 'wins-tie' || reason === 'loses-tie'
+
 /** How `a` relates to `b`. Undefined if they lack the fields that would decide it. */
 function orderVersions(a: Version, b: Version): VersionOrder | undefined {
   if (a.vc && b.vc) {

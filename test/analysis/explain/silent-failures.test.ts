@@ -146,7 +146,7 @@ it.each([
 })
 
 it.each(['4.3-tie-with-own-id', '4.3-restamp-node'])(
-  'shows a stored ts, but no node ID: %s',
+  'shows a stored ts in a tie, and the node ID that each value was written with: %s',
   async (name) => {
     const merge = (at: number, value: string, node: string) =>
       send(at, 'n1', { type: 'kv_merge', entries: { t: { value, ts: 1007, node } } })
@@ -160,10 +160,10 @@ it.each(['4.3-tie-with-own-id', '4.3-restamp-node'])(
       ],
     })
     expect(blamed?.comparison?.rows).toEqual([
-      { role: 'had', value: 'other', ts: 1007 },
+      { role: 'had', value: 'other', ts: 1007, node: 'n3' },
       { role: 'received', value: 'zzz', ts: 1007, node: 'n2', reason: 'loses-tie' },
       { role: 'expected', value: 'other', ts: 1007, node: 'n3' },
-      { role: 'has', value: 'zzz', ts: 1007 },
+      { role: 'has', value: 'zzz', ts: 1007, node: 'n2' },
     ])
   },
 )

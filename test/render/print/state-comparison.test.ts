@@ -21,11 +21,11 @@ it('shortens values and moves notes to keep the deciding field in a narrow pane'
   const loser = { value: 'a value that takes up a lot of room', ts: 7, node: 'n10' }
   const winner = { value: 'b', ts: 7, node: 'n2' }
   const states = { had: [winner], received: [loser], has: [] }
-  expect(renderComparison(compareKey('n1', 'x', states), plainStyle(39))).toEqual([
-    '  "x" at n1  value             ts  node',
+  expect(renderComparison(compareKey('n1', 'x', states), plainStyle(45))).toEqual([
+    '  "x" at n1  value             ts  written by',
     '  had        "b"               7   n2',
     expect.stringMatching(/^ {2}received {3}"a val…oom"#\w{4} {2}7 {3}n10$/),
-    '             loses the tie by node ID',
+    '             loses the tie: "n10" < "n2"',
     '✗ has        no value',
   ])
 })
