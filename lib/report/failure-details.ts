@@ -4,7 +4,17 @@ import type { Violation } from '../rules/checks/finding.ts'
 import type { Step } from '../rules/checks/steps.ts'
 
 /** The fields of a violation that appear in `--json` output. */
-const fields = ['reason', 'message', 'at', 'value', 'nodes', 'winners', 'replyField', 'steps'] as const
+const fields = [
+  'reason',
+  'message',
+  'at',
+  'value',
+  'nodes',
+  'winners',
+  'isUndecided',
+  'replyField',
+  'steps',
+] as const
 
 export type FailureDetails = Pick<Violation, (typeof fields)[number]>
 

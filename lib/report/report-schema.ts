@@ -39,6 +39,7 @@ const check = z.object({
   nodes: z.array(string).optional(),
   replyField: string.optional(),
   winners: z.array(value).optional(),
+  isUndecided: z.boolean().optional(),
   steps: z.array(step).optional(),
   /** From a failed check's definition. */
   picture: z.enum(pictureKinds).optional(),

@@ -67,7 +67,9 @@ export function explainFailure(
     ? addCode(cited, subject, new CallIndex(run, recording))
     : { entries: cited, opening: cited.find(({ isCause }) => isCause) }
   const joined = joinMessages(entries, opening, subject, run)
-  const events = joined.map(({ event }) => prioritizeEvent(dateCode(event), subject, run))
+  const events = joined
+    .map(({ event }) => prioritizeEvent(dateCode(event), subject, run))
+    .map((event) => (check.isUndecided ? withoutAccusation(event) : event))
   const explanation = {
     // An error's own text comes first.
     title: check.id === crashCheckId ? '' : getFailureHeading(check),
@@ -87,6 +89,11 @@ export function explainFailure(
     explanation,
     findMessageSlip(run, check, Object.values(recording?.sources ?? {})),
   )
+}
+
+/** If either of two states may be right, then a node that didn't send or store one of them may be right too. */
+function withoutAccusation(event: ExplainedEvent): ExplainedEvent {
+  return event.kind === 'missing' ? { ...event, kind: 'note' } : event
 }
 
 /** An event can show the code of another moment, such as the send of a message that it receives. */

@@ -5,6 +5,7 @@ export { omitUnseenFields } from '../../rules/checks/seen-fields.ts'
 export { compareKey } from '../../rules/checks/state-comparison.ts'
 export { getDelta, sumDeltas } from '../../rules/checks/store/counter.ts'
 export {
+  describeRejection,
   describeStoreChange,
   describeWrite,
   explainMissingWrite,

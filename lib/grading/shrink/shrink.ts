@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { groupBy } from '../../common/collections.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
+import type { Violation } from '../../rules/checks/finding.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findEntryToken } from '../../rules/checks/store/explain.ts'
 import { getStoreHistory } from '../../rules/checks/store/history.ts'
@@ -237,6 +238,7 @@ class Shrinker {
     for (const [index, evaluation] of evaluations.entries()) {
       const failingRun = await this.#confirmFailure(evaluation)
       if (failingRun === undefined || !isAcceptable(failingRun)) continue
+      failingRun.run.plan.shrunkFor = { check: check.id, reason: failingRun.finding.reason }
       this.best = failingRun
       this.#options.onShrink(failingRun)
       return index
@@ -254,7 +256,7 @@ class Shrinker {
   async #confirmFailure({ run, findings }: RunEvaluation): Promise<FailingRun | undefined> {
     const { check, mistake, reference } = this.#options
     const finding = findings[0]?.finding
-    if (finding?.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
+    if (finding?.kind !== 'fails' || !isSameFailure(finding, this.best.finding)) return undefined
     // The table couldn't show a failure that has moved to an unobserved key.
     const wasObserved = findUnobservedKey(this.best.run, this.best.finding) === undefined
     if (wasObserved && findUnobservedKey(run, finding) !== undefined) return undefined
@@ -263,6 +265,12 @@ class Shrinker {
     const ours = await trySolution(this.#toSubject(reference, caps), run.plan)
     return ours.passes(check) ? { run, finding } : undefined
   }
+}
+
+/** A run that shows which replica is wrong replaces one that doesn't, whatever its reason, but never the reverse. */
+function isSameFailure(smaller: Violation, best: Violation): boolean {
+  const isEquallyDecided = Boolean(smaller.isUndecided) === Boolean(best.isUndecided)
+  return isEquallyDecided ? smaller.reason === best.reason : !smaller.isUndecided
 }
 
 /**

@@ -28,6 +28,8 @@ export type Violation = {
   nodes?: string[] | undefined
   /** For a store whose timestamps don't decide: the entries that may win. Every replica must pick the same one. */
   winners?: Value[] | undefined
+  /** Set if replicas disagree, and the task's model allows either state. The explanation then marks neither as wrong. */
+  isUndecided?: boolean | undefined
   /** The wrong field, if the check rejects a reply that has several. `failRequest` quotes it in full. */
   replyField?: string | undefined
   /** The required result or limit, and the observed one, for checks that compare the two. */

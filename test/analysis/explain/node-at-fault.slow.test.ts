@@ -1,6 +1,7 @@
 import { assert, expect, it } from 'vitest'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import { renderExplanation } from '../../../lib/render/pictures/explanation/explanation.ts'
+import { getBlame } from '../../../lib/report/blame.ts'
 import { plainStyle } from '../../render/style.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { readProgram } from '../../support/program-files.ts'
@@ -52,6 +53,16 @@ it("draws a sentence that doesn't fit its lane in one piece", async () => {
 it("doesn't retell a lost tombstone as the slow spread of its element", async () => {
   const { explanation } = await explain('4.2-stores-tombstone-indexes', 'only-tombstones')
   expect(explanation.picture).toMatchObject({ nodes: ['n1', 'n2'] })
+})
+
+it('shrinks a disagreement until the model decides, and blames the node that got the remove before the add', async () => {
+  const { explanation, blamed } = await explain('5.3-remove-before-add', 'generated')
+  const clientNodes = explanation.events.flatMap(({ kind, node }) => (kind === 'client' ? node : []))
+  const bystander = ['n1', 'n2', 'n3'].find((node) => !clientNodes.includes(node))
+  expect(clientNodes).toHaveLength(2)
+  expect(getBlame(explanation).marks.map(({ node }) => node)).toEqual([bystander])
+  expect(blamed?.calls?.[0]?.node).toBe(bystander)
+  expect(listEventLines(blamed).some(({ text }) => text.includes('live.set'))).toBe(true)
 })
 
 it('blames the merge that lowered a count, and not the one that restored it', async () => {

@@ -9,11 +9,13 @@ import {
   type Step,
   skip,
   step,
+  type Violation,
 } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
   areVectorsEqual,
   compareKey,
+  describeRejection,
   describeStoreChange,
   dominates,
   dominatesOrEquals,
@@ -313,33 +315,67 @@ function explainOverwrite(write: Write, old: Write): string {
 export function* converges(run: Run) {
   const finalReads = findFinalReads(run)
   if (finalReads.length === 0) yield skip('no client read a key after the convergence deadline')
-  for (const { read, quietMs, expected } of finalReads) {
-    const { versions = [], earlierWrites, node, key, received } = read
-    const missing = expected.find((write) => !returnsWrite(read, write))
-    const hasExtra = versions.some((version) => !expected.some((write) => isSameVersion(write, version)))
-    if (!missing && !hasExtra) continue
-    const culprit =
-      missing ?? earlierWrites.find((write) => returnsWrite(read, write) && !expected.includes(write))
-    const deviation = culprit && explainDeviation(run, culprit, node, received.at)
-    const cause = deviation ?? (missing ? explainMissingWrite(run, missing, node, received.at) : [])
-    const winners = isLwwMode(run) ? findPossibleWinners(run, earlierWrites) : []
-    const rival = missing && winners.find((write) => returnsWrite(read, write))
-    const detail = rival
-      ? `${node} returned ${format.value(rival.value)}, but another read returned ${format.value(missing.value)}. ` +
-        'Either write may win, but every node must pick the same one.'
-      : `${node} should return ${formatVersions(expected)}. ${explainSurvivors(run, expected, read)}`
-    yield fail({
-      reason: missing ? 'missing-version' : 'extra-version',
-      message: `After ${format.time(quietMs)} without writes to ${format.value(key)} or faults, ${detail}`,
-      at: received.at,
-      key,
-      value: missing?.entryId,
-      winners: rival && winners.map(({ entryId }) => entryId),
-      expected: expected.map(({ value, vc }) => ({ value, vc })),
-      actual: versions,
-      steps: [...describeWrites(run, key, received, missing), ...cause, step.decisive(describeRead(read))],
-    })
+  const undecided: Violation[] = []
+  for (const finalRead of finalReads) {
+    const violation = checkFinalRead(run, finalRead, finalReads)
+    if (violation?.isUndecided) undecided.push(violation)
+    else yield violation
   }
+  // These come last, because they don't show which replica is wrong.
+  yield* undecided
+}
+
+type FinalRead = ReturnType<typeof findFinalReads>[number]
+
+function checkFinalRead(
+  run: Run,
+  { read, quietMs, expected }: FinalRead,
+  all: FinalRead[],
+): Violation | undefined {
+  const { versions = [], earlierWrites, node, key, received } = read
+  const missing = expected.find((write) => !returnsWrite(read, write))
+  const hasExtra = versions.some((version) => !expected.some((write) => isSameVersion(write, version)))
+  if (!missing && !hasExtra) return undefined
+  const culprit =
+    missing ?? earlierWrites.find((write) => returnsWrite(read, write) && !expected.includes(write))
+  const deviation = culprit && explainDeviation(run, culprit, node, received.at)
+  const cause = deviation ?? (missing ? explainMissingWrite(run, missing, node, received.at) : [])
+  const winners = isLwwMode(run) ? findPossibleWinners(run, earlierWrites) : []
+  const rival = missing && winners.find((write) => returnsWrite(read, write))
+  const detail = rival
+    ? `${node} returned ${format.value(rival.value)}, but another read returned ${format.value(missing.value)}. ` +
+      'Either write may win, but every node must pick the same one.'
+    : `${node} should return ${formatVersions(expected)}. ${explainSurvivors(run, expected, read)}`
+  const isUndecided = rival !== undefined && deviation === undefined
+  const other = all.find(
+    (final) => final.expected === expected && missing && returnsWrite(final.read, missing),
+  )
+  const otherSide = isUndecided && other ? describeOtherSide(run, other.read, rival, cause) : []
+  return fail({
+    reason: missing ? 'missing-version' : 'extra-version',
+    message: `After ${format.time(quietMs)} without writes to ${format.value(key)} or faults, ${detail}`,
+    at: received.at,
+    key,
+    value: missing?.entryId,
+    winners: rival && winners.map(({ entryId }) => entryId),
+    isUndecided: isUndecided || undefined,
+    expected: expected.map(({ value, vc }) => ({ value, vc })),
+    actual: versions,
+    steps: [
+      ...describeWrites(run, key, received, missing),
+      ...otherSide,
+      ...cause,
+      step.decisive(describeRead(read)),
+    ],
+  })
+}
+
+/** A read that returned another possible winner than `rival`, and how its node passed `rival` over. */
+function describeOtherSide(run: Run, read: Read, rival: Write, shown: Step[]): Step[] {
+  return [
+    ...describeRejection(run, rival, read.node, read.received.at, shown),
+    step.decisive(describeRead(read)),
+  ]
 }
 
 /** The reads after a key's deadline, with the versions that they should return. The key had `quietMs` to converge. */

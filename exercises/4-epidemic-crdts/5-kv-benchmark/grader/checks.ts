@@ -14,6 +14,7 @@ import { convergeWithinMs } from '#scenarios'
 import {
   checkSettledReads,
   describeDeviation,
+  describeRejection,
   describeStoreChange,
   describeWrite,
   type EntrySpan,
@@ -135,23 +136,40 @@ export function* converges(run: Run) {
 const listPossibleWinners = ({ recentWrites }: SettledKey) =>
   recentWrites.filter((write) => !recentWrites.some((later) => hasSeenWrite(later, write)))
 
-function checkAgreement(run: Run, { key, deadline, fromId }: SettledKey) {
-  const divergence = findDivergence(run, key, fromId)
+/** The IDs of the entries that an observed key may settle on. A write also replaces the values that its node had stored. */
+function listAllowedEntries(run: Run, settled: SettledKey): string[] {
+  const isOverwritten = (write: StoreWrite) =>
+    findOnlyWrite(run, write.entryId) !== undefined &&
+    settled.recentWrites.some((later) =>
+      hasSeenWrite(later, write, getStoreHistory(run).spansOfEntry(later.node, write)[0]?.startEvent.id),
+    )
+  return listPossibleWinners(settled).flatMap((write) => (isOverwritten(write) ? [] : write.entryId))
+}
+
+function checkAgreement(run: Run, settled: SettledKey) {
+  const { deadline, fromId } = settled
+  const divergence = findDivergence(run, settled)
   if (divergence === undefined) return undefined
-  const { newest, holders, node, stale } = divergence
+  const { newest, holders, node, stale, isUndecided } = divergence
   const write = findLastWrite(run, newest, fromId)
   const staleWrite = findLastWrite(run, stale, fromId)
   const steps = write
     ? explainWrite(run, write, node, deadline)
     : [describeStoreChange(run, newest.startEvent)]
+  const otherSide =
+    isUndecided && staleWrite && findOnlyWrite(run, staleWrite.entryId)
+      ? describeRejection(run, staleWrite, newest.startEvent.node, deadline, steps)
+      : []
+  const choice = isUndecided ? ' Either write may win, but every node must pick the same one.' : ''
   return fail({
     reason: 'not-converged',
-    message: `${convergenceRule}. ${format.list(holders)} had ${formatKeyValue(newest)}, but ${node} had ${formatKeyValue(stale)}.`,
+    message: `${convergenceRule}. ${format.list(holders)} had ${formatKeyValue(newest)}, but ${node} had ${formatKeyValue(stale)}.${choice}`,
+    isUndecided: isUndecided || undefined,
     at: deadline,
     value: newest.entryId,
     expected: newest.value,
     actual: stale?.value,
-    steps: [staleWrite && describeWrite(staleWrite), ...steps],
+    steps: [staleWrite && describeWrite(staleWrite), ...otherSide, ...steps],
   })
 }
 
@@ -175,10 +193,12 @@ function checkUnchanged(run: Run, { key, deadline, fromId, toId }: SettledKey) {
 }
 
 /**
- * The newest entry for the key that some node lacks, if there is one. A write that never reached the node comes first,
- * because one that did may have rightly lost a conflict.
+ * The newest entry for the key that some node lacks, if there is one. A node with no value or an overwritten one comes
+ * first, because it's certainly wrong. Then comes a write that never reached the node, because one that did may have
+ * rightly lost a conflict.
  */
-function findDivergence(run: Run, key: string, eventId: number) {
+function findDivergence(run: Run, settled: SettledKey) {
+  const { key, fromId: eventId } = settled
   const history = getStoreHistory(run)
   const getEntry = (node: string) => history.entryAt(node, key, eventId)
   const getWriteOrder = (span: EntrySpan) =>
@@ -191,11 +211,17 @@ function findDivergence(run: Run, key: string, eventId: number) {
     const others = run.nodes.filter((node) => !holders.includes(node))
     return others.map((node) => ({ newest, holders, node, stale: getEntry(node) }))
   })
-  const undelivered = gaps.find(({ newest, node }) => {
+  if (gaps.length === 0) return undefined
+  const allowed = listAllowedEntries(run, settled)
+  const isAllowed = (entry: EntrySpan | undefined) => entry !== undefined && allowed.includes(entry.entryId)
+  const decided = gaps.filter(({ newest, stale }) => isAllowed(newest) && !isAllowed(stale))
+  const candidates = decided.length > 0 ? decided : gaps
+  const undelivered = candidates.find(({ newest, node }) => {
     const write = findLastWrite(run, newest, eventId)
     return write && !history.everStored(node, newest) && findFirstDeliveryId(run, write, node) === undefined
   })
-  return undelivered ?? gaps[0]
+  const gap = undelivered ?? candidates[0]
+  return gap && { ...gap, isUndecided: isAllowed(gap.stale) }
 }
 
 /** The text that every message with this value contains. Escapes and the order of fields vary, so many values have none. */

@@ -1,6 +1,6 @@
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import { isLateReply } from '../../../simulator/trace/trace-index.ts'
+import { containsValue, isLateReply } from '../../../simulator/trace/trace-index.ts'
 import { describeTrigger, isTrigger } from '../deviation.ts'
 import { type Finding, fail, holds, skip } from '../finding.ts'
 import type { Run } from '../run.ts'
@@ -9,6 +9,7 @@ import type { StateRow } from '../state-comparison.ts'
 import { type Step, step } from '../steps.ts'
 import { getHappensBefore } from '../values/causal-paths.ts'
 import { explainByExchanges } from '../values/exchanges.ts'
+import { hasPayload } from '../values/link-traffic.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
 import { checkReads } from '../values/reads.ts'
 import { type ElementHistory, findElementHistories, hadElement } from './element-histories.ts'
@@ -146,24 +147,83 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
     at: deadline,
     value,
   }
+  const faults = run.events('partition', 'heal').filter(({ at }) => at <= deadline)
+  const context = [...faults.map(step.fault), ...describeUpdates(element)]
+  if (outcome === undefined)
+    return fail({
+      ...failure,
+      isUndecided: deviation === undefined || undefined,
+      steps: [
+        ...context,
+        ...(deviation
+          ? describeSetDeviation(run, element, deviation)
+          : describeBothSides(run, divergence, deadline)),
+      ],
+    })
   const isUndelivered = !deviation && !lastChange && updates.every(({ kind }) => kind === 'add')
   if (isUndelivered && firstUpdate !== undefined)
     return fail({
       ...failure,
       steps: explainMissingValue(run, value, [node], firstUpdate.operation, deadline),
     })
-  const faults = run.events('partition', 'heal').filter(({ at }) => at <= deadline)
   const state = outcome === 'absent' ? 'still had' : "didn't have"
   return fail({
     ...failure,
     steps: [
-      ...faults.map(step.fault),
-      ...describeUpdates(element),
-      ...(deviation ? describeSetDeviation(run, element, deviation) : describeChange(run, lastChange)),
-      ...(!deviation && outcome === 'absent' ? explainMissedRemoval(run, divergence, node, deadline) : []),
+      ...context,
+      ...(deviation
+        ? describeSetDeviation(run, element, deviation)
+        : explainState(run, divergence, node, deadline)),
       step.missing(deadline, `${node} ${state} ${label}.`, { node, value }),
     ],
   })
+}
+
+/** How one node on each side got its state. Reads don't show which adds a remove observed, so either may be right. */
+function describeBothSides(run: Run, { element, holders, others }: Divergence, deadline: number): Step[] {
+  // A node that changes after the deadline is on both sides.
+  const changes = new Set(
+    [holders, others].map(([first]) => element.changes.findLast(({ node }) => node === first)),
+  )
+  return [
+    ...[...changes]
+      .flatMap((change) => describeChange(run, change))
+      .map((cited): Step => step.decisive(cited.kind === 'deliver' ? { ...cited, showsCode: true } : cited)),
+    step.note(
+      deadline,
+      "The run doesn't show whether a remove observed every add, so either side may be wrong.",
+    ),
+  ]
+}
+
+/** How `node` came to differ from the model's outcome, although none of its changes was wrong when it happened. */
+function explainState(run: Run, divergence: Divergence, node: string, deadline: number): Step[] {
+  const { element } = divergence
+  const change = element.changes.findLast((other) => other.node === node)
+  const steps = describeChange(run, change)
+  if (element.outcome !== 'absent') return steps
+  const early = change && describeEarlyRemoval(run, element, change)
+  return early
+    ? [early, ...steps.map((cited, index) => (index === 0 ? step.cause(cited) : cited))]
+    : [...steps, ...explainMissedRemoval(run, divergence, node, deadline)]
+}
+
+/** A message that overtook the element: a node sent it after handling the last remove, and it arrived before `stored`. */
+function describeEarlyRemoval(
+  run: Run,
+  { value, updates }: ElementHistory,
+  stored: ElementHistory['changes'][number],
+): Step | undefined {
+  const remove = updates.at(-1)
+  if (remove?.kind !== 'remove') return undefined
+  const early = run.messages({ from: remove.node, to: stored.node }).filter((message) => {
+    const [delivery] = message.deliveries
+    const isEarly = delivery !== undefined && delivery.id < (stored.cause ?? stored.id)
+    return isEarly && message.event.id > remove.arrival.id && hasPayload(message) && !isLateReply(message)
+  })
+  const delivery = (early.find(({ event }) => containsValue(event.body, value)) ?? early[0])?.deliveries[0]
+  const text = `${stored.node} heard from ${remove.node}, which had removed ${formatValue(value)}, before the element arrived.`
+  return delivery && step.decisive(step.event(delivery, text, value))
 }
 
 function explainMissedRemoval(run: Run, divergence: Divergence, node: string, deadline: number) {

@@ -104,6 +104,25 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
   return steps.map((other) => (other.value === token ? { ...other, value } : other))
 }
 
+/**
+ * The other side of a conflict that either write may win: how `node` discarded `write`, or received it and didn't store it.
+ * `shown` explains the first side, and may already have that message.
+ */
+export function describeRejection(
+  run: Run,
+  write: StoreWrite,
+  node: string,
+  deadline: number,
+  shown: Step[],
+): Step[] {
+  const steps = explainMissingWrite(run, write, node, deadline)
+    .filter((cited) => cited.node === node && cited.value === write.entryId)
+    .filter(({ eventId }) => eventId === undefined || !shown.some((other) => other.eventId === eventId))
+  const handling = steps.findLast(({ kind }) => kind === 'deliver' || kind === 'forget')
+  const notStored = steps.filter(({ kind, link }) => kind === 'missing' && link === undefined)
+  return [handling ?? [], notStored].flat().map(({ isCause: _, ...cited }) => step.decisive(cited))
+}
+
 /** The first message since a write to bring `node` both its key and its value. A number or a string could be any field. */
 function findLikelyCarrier(run: Run, { key, value, received }: StoreWrite, node: string, deadline: number) {
   if (typeof value === 'number' || typeof value === 'string') return undefined

@@ -15,7 +15,9 @@ export function checkSettledReads(
   const returns = ({ reply }: Operation, { entryId }: StoreWrite) =>
     reply?.body.value !== undefined && formatStoreEntry(key, reply.body.value) === entryId
   const winner = winners.findLast((write) => reads.some((read) => returns(read, write))) ?? winners.at(-1)
-  const wrong = winner && reads.find((read) => !returns(read, winner))
+  // A read of a value that can't have won is certainly wrong, so it comes first.
+  const impossible = reads.find((read) => !winners.some((write) => returns(read, write)))
+  const wrong = impossible ?? (winner && reads.find((read) => !returns(read, winner)))
   if (!winner || !wrong) return undefined
   const right = reads.find((read) => returns(read, winner))
   const actual = wrong.reply?.body.value
@@ -28,6 +30,7 @@ export function checkSettledReads(
       `From ${formatTime(deadline)}, every node should have ${formatValue(key)} = ${wanted}${alternative}. ` +
       `${wrong.node} returned ${result}.`,
     key,
+    isUndecided: impossible === undefined || undefined,
     expected: winner.value,
     actual,
     steps: [describeWrite(winner), right && step.replied(right)],

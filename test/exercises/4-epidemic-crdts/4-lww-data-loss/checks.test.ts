@@ -249,7 +249,10 @@ describe('lww mode with skewed clocks', () => {
     expect(finding).toMatchObject({
       reason: 'missing-version',
       winners: [entryId('item 2'), entryId('item 3')],
+      isUndecided: true,
     })
+    const reads = finding.steps.filter(({ text }) => text.includes(' read "x" from '))
+    expect(reads.map(({ text }) => text.match(/item \d/)?.[0]).sort()).toEqual(['item 2', 'item 3'])
   })
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('accepts a correct store on random writes (seed %i)', (seed) => {

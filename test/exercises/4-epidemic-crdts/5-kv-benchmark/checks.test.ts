@@ -58,10 +58,11 @@ describe('converges', () => {
     const neverReplaces = { wins: () => false, resendAfterMs: 3000 }
     const operations = [write(1000, 'n3', 'x', 1003), ...twoWrites]
     const failure = expectFailure(applyRule(converges, runKvStore(neverReplaces, operations, partitioned)))
-    expect(failure).toMatchObject({ reason: 'not-converged', expected: 1001, actual: 1003 })
+    // n1 and n2 agree on 1001, but a client overwrote that on n2. Only n3 has a value that may win.
+    expect(failure).toMatchObject({ reason: 'not-converged', expected: 1003, actual: 1001 })
     expect(failure.steps.slice(-2)).toMatchObject([
-      { kind: 'deliver', at: 4010, link: { from: 'n1', to: 'n3' } },
-      { kind: 'missing', node: 'n3' },
+      { kind: 'deliver', at: 4010, link: { from: 'n3', to: 'n1' } },
+      { kind: 'missing', node: 'n1' },
     ])
   })
 
