@@ -12,7 +12,9 @@ export const dataMistakes = {
     cause:
       'Every plain object inherits "constructor" and "toString", ' +
       'and assigning to "__proto__" changes its prototype instead of adding a key.',
-    fix: 'Use a Map or a Set, because {} already has this property. Send a Map as [...map], and read it with new Map(pairs).',
+    fix:
+      'Use a Map or a Set, because {} already has this property. ' +
+      'Send a Map as Object.fromEntries(map) where the task requires an object, and otherwise as [...map].',
     exampleTask: '4.3',
   },
   falsy: {

@@ -17,6 +17,7 @@ import { listDataFailures } from '../../../lib/report/report.ts'
 import { reportSchema } from '../../../lib/report/report-schema.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { readProgram } from '../../support/program-files.ts'
 
 const harness = await setUpHarness()
 
@@ -80,6 +81,18 @@ it("names a store's key", async () => {
   expect(mistakes).toMatchObject([
     { slug: 'object-as-map', unusualData: { role: 'key', value: 'constructor' } },
   ])
+})
+
+it('advises a way to send a Map that works in a message that clients also send', async () => {
+  const source = readProgram('4.3-proto-key')
+  const { mistakes } = await report('4.3', 'slow-clock', source)
+  const advised = mistakes[0]?.fix.match(/Send a Map as (\S+?),? /)?.[1]
+  const repaired = source
+    .replace('const entries: Record<string, Entry> = {}', 'const map = new Map()')
+    .replace('entries[key] = store.get(key)!', 'map.set(key, store.get(key))')
+    .replace("'kv_merge', entries }", `'kv_merge', entries: ${advised} }`)
+    .replace('[key, e] of Object.entries(entries)) if', '[key, e] of map) if')
+  expect(await report('4.3', 'slow-clock', repaired)).toMatchObject({ verdict: 'passed' })
 })
 
 it.each([
