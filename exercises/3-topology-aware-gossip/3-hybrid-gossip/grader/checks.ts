@@ -149,11 +149,15 @@ function findTreeEnd(run: Run, value: Value, missed: string, deadline: number) {
     if (repaired.has(from) || (via === 'gossip' && delivery.at > deadline)) repaired.add(node)
   const allCopies = run.messages({ type: treeMessageType, carrying: value })
   const copies = allCopies.filter(({ event }) => !repaired.has(event.src))
-  const delivery = copies.at(-1)?.deliveries[0]
-  if (delivery === undefined || copies.some(({ event }) => event.dest === missed)) return undefined
+  const last = copies.at(-1)
+  const delivery = last?.deliveries[0]
+  if (!last || !delivery || copies.some(({ event }) => event.dest === missed)) return undefined
+  const { src, dest } = delivery
   const subject = copies.length < allCopies.length ? 'Apart from repairs, the last' : 'The last'
-  const text = `${subject} tree message with it went to ${delivery.dest}. None went to ${missed}.`
-  return step.cause(step.event(delivery, text, value))
+  const route = `from ${src} to ${src === dest ? 'itself' : dest}`
+  const text = `${subject} tree message with it went ${route}. None went to ${missed}.`
+  // A node is right to ignore its own copy, so the bug is in the call that addressed it.
+  return step.cause(step.event(src === dest ? last.event : delivery, text, value))
 }
 
 export const peerArrivals = subjects.define(

@@ -142,6 +142,19 @@ describe('latency and cost checks', () => {
     const { steps } = expectFailure(applyRule(spreadsAtTreeSpeed, run))
     expect(steps.at(-1)?.link?.to).toBe('n3')
     expect(findCauseStep(steps)).toMatchObject({ kind: 'deliver', node: 'n1', at: 2125 })
+    expect(findCauseStep(steps)?.text).toContain('went from n2 to n1.')
+  })
+
+  it('blame the send of a tree message that a node addressed to itself', () => {
+    const sendsToItself = (node: Node) => {
+      const send: Node['send'] = (dest, body) =>
+        node.send(body.type === 'tree_broadcast' ? node.id : dest, body)
+      gossipsIds({ ...node, send })
+    }
+    const run = simulateHybrid(sendsToItself, 2, [broadcast(2100, 'n2', 4242)])
+    const cause = findCauseStep(expectFailure(applyRule(spreadsAtTreeSpeed, run)).steps)
+    expect(cause).toMatchObject({ kind: 'send', node: 'n2', at: 2100 })
+    expect(cause?.text).toContain('went from n2 to itself. None went to n1.')
   })
 
   it('reject a path one hop over the limit', () => {
