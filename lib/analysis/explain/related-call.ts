@@ -21,13 +21,9 @@ export function pairCall(
   const related = findRelatedCall(call, cited, subject, calls)
   if (related === undefined) return [call]
   if (related.node !== call.node || related.at > call.at) return [call, related]
-  // A read only reports the state, so the call that wrote it comes first.
-  const readsRelated = isRead(call, calls) && addsCode(call, related, calls)
   // An error stays first, and so does the timer that paces a late value.
   const mustLead = subject.isLate || calls.mayHaveThrown(call)
-  return readsRelated || (!mustLead && yieldsToLearner(call, related, calls))
-    ? [related, call]
-    : [call, related]
+  return !mustLead && yieldsToLearner(call, related, calls) ? [related, call] : [call, related]
 }
 
 /** The code of a failure that has an exchange in each direction: the calls that handled its messages, and then their senders. */

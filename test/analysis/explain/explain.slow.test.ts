@@ -141,22 +141,21 @@ it('shows a flag that stays set, and the timeout that should have cleared it', a
   })
 })
 
-it('shows the repair that left a cache stale, and then the read with its helper', async () => {
+it('shows a read with its helper, and then the repair that left its cache stale', async () => {
   const { explanation, check } = await explain('2.4-cache-stale-after-repair')
   const node = check.steps?.at(-1)?.node
   expect(explanation.events[explanation.opensOn]?.calls).toMatchObject([{ node }, { node }])
   expect(listRanges(explanation)).toEqual([
-    [[40, 42]],
     [
       [22, 22],
       [11, 14],
     ],
+    [[40, 42]],
   ])
 })
 
-it('opens on the condition that kept a write from being stored, not on the read', async () => {
+it('shows the condition that kept a write from being stored, below the read', async () => {
   const { explanation } = await explain('4.4-siblings-deduplicated-by-value')
-  expect(findOpeningLine(explanation)?.line).toBe(23)
   expect(findShown(explanation, 23)?.notes).toEqual(['other.value = 7', 'version.value = 7'])
 })
 

@@ -180,3 +180,21 @@ it('takes one row for a remove, and names neither add if it left one of two', as
   expect(draw(36).match(/to remove 1111/g)).toHaveLength(1)
   expect(draw(36)).toMatch(/expected +absent +observed by a remove/)
 })
+
+it('opens on the code of the read that it points to, and then shows the write', async () => {
+  const write = (at: number, client: string, context: Record<string, number>) => ({
+    ...send(at, 'n1', { type: 'vv_write', key: 'cart', value: at, context }),
+    client,
+  })
+  const draw = await explain('4.4-context-last-wins', {
+    scenario: 'script-vv',
+    nodes: ['n1'],
+    operations: [
+      write(100, 'c1', {}),
+      write(200, 'c1', { c1: 1 }),
+      write(300, 'c2', { c1: 1 }),
+      send(400, 'n1', { type: 'vv_read', key: 'cart' }),
+    ],
+  })
+  expect(draw(Infinity)).toMatch(/▸ +400 ms.*─ n1 handles vv_read.*─ n1 handles vv_write/s)
+})
