@@ -67,9 +67,14 @@ function findRelatedCall(
   const writers = calls.findInputs(call).map((input) => input.call)
   // A cited call may matter because of a write that it didn't make.
   const earlier = cited.filter(({ node, at }) => node === call.node && at <= call.at)
+  const removal = findRemoval(call.node, subject, calls)
+  const handlesExchange = subject.steps.some(
+    ({ showsCode, eventId }) => showsCode && eventId === call.eventId,
+  )
   const candidates = [
     findDiscardedReply(call, subject, calls.run) && calls.senderOf(call),
-    findRemoval(call.node, subject, calls),
+    // If an answer made the node drop the value, the call that wrote that answer shows what it meant.
+    removal === call && handlesExchange ? calls.senderOf(call) : removal,
     calls.firedTimer(call)?.setBy,
     // A timer that did nothing is explained by the change that its condition read.
     ...(calls.isIdleTimer(call) ? writers : []),

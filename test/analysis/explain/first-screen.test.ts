@@ -18,9 +18,12 @@ import { buildScenarioPlan } from '../../support/task-grading.ts'
 const harness = await setUpHarness()
 
 /** Returns a function that draws Why, by default in the rows that it has at 80×24. */
-async function explain(name: string, overrides: Partial<Plan> & { scenario: string }) {
+async function explain(
+  name: string,
+  overrides: Partial<Plan> & { scenario: string },
+  source = readProgram(name),
+) {
   const { task, grader } = await loadTask(name.slice(0, 3))
-  const source = readProgram(name)
   const { contract, observe, replicas } = buildScenarioPlan(grader, overrides.scenario, 1001)
   assert(observe && replicas)
   const shrunkFrom = { nodes: 9, requests: 9, faults: 9, messages: 9 }
@@ -65,6 +68,32 @@ it('shows the batch that overtook the ignored one', async () => {
   expect(draw()).toMatch(/210 ms.*batch seq=2.*230 ms.*batch seq=1/s)
   expect(draw()).toContain('lastSeq.get(src) = 2')
   expect(draw()).not.toContain('lastSeq = ')
+})
+
+const twoWrites = {
+  scenario: 'partitioned-line',
+  topology: { n1: ['n2'], n2: ['n1'] },
+  operations: [broadcast(100, 'n1', 1111), broadcast(150, 'n1', 2222)],
+}
+
+it('opens on the sender that gave up on a value that arrived early, and then shows the rejection', async () => {
+  const draw = await explain('1.5-gap-treated-as-final', {
+    ...twoWrites,
+    deliveryDelays: { 'n1>n2#1': [] },
+  })
+  expect(draw(36)).toMatch(/n2 got 2222 ahead of 1111.*▸[^\n]*results.*n1 never sent 2222 to n2 again/s)
+  expect(draw(Infinity).match(/(?<=^─ )n\d handles \w+/gm)).toEqual([
+    'n1 handles results',
+    'n2 handles items',
+  ])
+})
+
+it("shows how the sender took the answer to a value that wasn't stored, even if it arrived in order", async () => {
+  const name = '1.5-gap-treated-as-final'
+  const rejectsWhileBusy = readProgram(name).replace('seq === want', 'seq === want && seen.size === 0')
+  const draw = await explain(name, twoWrites, rejectsWhileBusy)
+  expect(draw(Infinity)).not.toContain('ahead of')
+  expect(draw(Infinity)).toMatch(/─ n2 handles items from n1.*─ n1 handles results from n2/s)
 })
 
 it('shows the lost ack, and the second delivery that it caused', async () => {

@@ -7,7 +7,7 @@ import {
   pluralize,
 } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
-import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
@@ -27,6 +27,7 @@ import {
   hasArrived,
   isAfter,
   isLost,
+  isStillRepeating,
   type StalledLink,
 } from './link-traffic.ts'
 
@@ -74,7 +75,7 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const outcome = transmission && describeOutcome(run, link, transmission)
   if (outcome) return [...steps, ...outcome]
   if (transmission && wasReceived(link, transmission))
-    return [...steps, ...describeIgnoredCopy(run, link, transmission)]
+    return [...steps, ...describeIgnoredCopy(run, link, transmission, copies)]
 
   if (copies.length > 0) steps.unshift(describeLastTransmission(copies, link.value))
   const senderLoss = describeSenderLoss(run, link, attempts)
@@ -168,15 +169,60 @@ function describeRequests(run: Run, link: StalledLink, history: LinkHistory): St
 }
 
 /** The last steps, if a copy arrived, and the receiver didn't store the value. */
-function describeIgnoredCopy(run: Run, link: StalledLink, copy: SentMessage): Step[] {
-  const { to, value } = link
+function describeIgnoredCopy(run: Run, link: StalledLink, copy: SentMessage, copies: SentMessage[]): Step[] {
+  const { to, value, until } = link
+  const last = copies.at(-1) ?? copy
+  const hasGivenUp = wasReceived(link, last) && !isStillRepeating(copies, until)
+  const abandoned = hasGivenUp ? describeEarlyCopy(run, link, last) : undefined
+  if (abandoned) return abandoned
   const exchanges = link.isEncoded ? undefined : findExchanges(run, link)
   if (exchanges?.ofHolder) return describeExchanges(run, link, exchanges)
   const text = `${to} received the "${copy.event.body.type}" but didn't store ${formatValue(value)}.`
   return [
     step.sent(copy, value),
     step.cause(step.event(copy.deliveries[0] as EventOf<'deliver'>, text, value)),
+    ...(hasGivenUp ? describeAnswer(run, link, last) : []),
   ]
+}
+
+/**
+ * The last steps, if the sender's last copy arrived ahead of an earlier value. A receiver that keeps values in order may
+ * reject such a copy, so the sender has to try again.
+ */
+function describeEarlyCopy(run: Run, link: StalledLink, copy: SentMessage): Step[] | undefined {
+  const { from, to, value } = link
+  const delivery = copy.deliveries[0] as EventOf<'deliver'>
+  const skipped = findSkippedValue(run, copy, delivery)
+  if (skipped === undefined) return undefined
+  const text = `${to} got ${formatValue(value)} ahead of ${formatValue(skipped)}, which ${from} sent first, and didn't store it.`
+  const answer = describeAnswer(run, link, copy)
+  const unsent = describeUnsent(run, link, { transmission: copy })
+  return [
+    { ...step.event(delivery, text, value), showsCode: true },
+    ...answer,
+    step.missing((answer[0] ?? delivery).at, unsent, toSubject(link)),
+  ]
+}
+
+/** The receiver's answer to the last copy. It may be a rejection that the sender took for an ack, so its code is shown. */
+function describeAnswer(run: Run, { from, to, until }: StalledLink, copy: SentMessage): Step[] {
+  const answer = run
+    .messages({ from: to, to: from, until })
+    .find((message) => hasArrived(message) && run.triggerOf(message).message === copy)
+  return answer ? [{ ...step.received(answer), showsCode: true }] : []
+}
+
+/** A value that the receiver of `copy` still lacked, because an earlier message on the link was lost or delayed. */
+function findSkippedValue(run: Run, { event }: SentMessage, delivery: TraceEvent): Value | undefined {
+  const isStillToCome = (other: TraceEvent | undefined) => other === undefined || other.id > delivery.id
+  return run
+    .messages({ from: event.src, to: event.dest, type: event.body.type })
+    .filter((earlier) => earlier.event.id < event.id && isStillToCome(earlier.deliveries[0]))
+    .flatMap((earlier) => findPayloadValues(earlier.event.body, run.replicas.stored))
+    .find(
+      (value) =>
+        !containsValue(event.body, value) && isStillToCome(run.replicas.learned(value).get(event.dest)),
+    )
 }
 
 function wasReceived({ reachableAt = 0 }: StalledLink, copy: SentMessage): boolean {
@@ -248,7 +294,11 @@ function describeMissingSend(run: Run, link: StalledLink, history: LinkHistory, 
   return isLinkUnused ? [missing, ...summarizeSends(run, value, from, at, until)] : [missing]
 }
 
-function describeUnsent(run: Run, link: StalledLink, { transmission }: Attempts): string {
+function describeUnsent(
+  run: Run,
+  link: StalledLink,
+  { transmission }: Pick<Attempts, 'transmission'>,
+): string {
   const { from, to, value, since } = link
   const when = transmission ? ' again' : since.kind === 'crash' ? ' after the crash' : ''
   const deadline = formatDeadline(run, link)
