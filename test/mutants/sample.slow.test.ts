@@ -37,3 +37,13 @@ it.each<[string, string, SourceEdit, string]>([
   const defect = { name, summary: '', source: '', scopes: [], edits: { [task]: [edit] } }
   expect(await judgeCell(task, defect)).toMatchObject({ result })
 })
+
+// Only one scenario of the task catches each of these.
+it.each([
+  ['2.2', 'request-id-omits-client', 'several-clients'],
+  ['5.1', 'request-id-omits-client', 'several-clients'],
+  ['5.2', 'request-id-omits-client', 'several-clients'],
+])('%s catches %s in %s', async (task, name, scenario) => {
+  const defect = defects.find((other) => other.name === name) as Defect
+  expect(await judgeCell(task, defect)).toMatchObject({ result: 'caught', scenario })
+})

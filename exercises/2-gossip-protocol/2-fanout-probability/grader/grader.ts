@@ -49,7 +49,7 @@ export default defineGrader({
       'min-fanout',
       'calc_fanout finds the smallest K whose one-sender bound meets the target',
       (run) => findsMinFanout(run, independentModel),
-      { judges: subjects.replies('calc_fanout'), only: ['examples', 'random-cases'] },
+      { judges: subjects.replies('calc_fanout'), only: ['examples', 'random-cases', 'several-clients'] },
     ),
     star(
       'epidemic',

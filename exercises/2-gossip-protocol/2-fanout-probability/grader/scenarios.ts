@@ -165,6 +165,15 @@ export const scenarios: Scenario[] = [
       return planScript(toShuffled(rng, cases).map((params) => calculate(params, epidemicModel)))
     },
   },
+  {
+    name: 'several-clients',
+    title: 'One node computes fanouts for several clients, whose requests have the same msg_id.',
+    plan: () =>
+      definePlans({ contract })({
+        nodes: ['n1'],
+        requests: examples.map((body, index) => ({ at: 100 * index, node: 'n1', body })),
+      }),
+  },
 ]
 
 const problemValues = [1, 2, 3, 4, 5]

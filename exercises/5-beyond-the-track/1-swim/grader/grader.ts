@@ -12,6 +12,7 @@ import {
   restartsAfterSuspicion,
   trustsReachableNodes,
 } from './checks.ts'
+import { omitsDroppedMembers } from './client-reads.ts'
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
@@ -38,6 +39,10 @@ export default defineGrader({
       // A run that is stopped early may end in the middle of a node's first list.
       { modes: [] },
     ),
+    protocolCheck("Reply to each client with the node's current list.", omitsDroppedMembers, {
+      only: ['several-clients'],
+      modes,
+    }),
     check(
       'no-false-drops',
       'Never drops a live node, despite repeated 4 s stalls and 5% loss',

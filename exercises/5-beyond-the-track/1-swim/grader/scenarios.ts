@@ -120,6 +120,14 @@ export const scenarios: Scenario[] = [
       return plan({ nodes: nodeIds(24), faults, readAt: second + recoveryMs + rejoinWithinMs })
     },
   },
+  {
+    name: 'several-clients',
+    title: "Two nodes; n2 crashes between two clients' requests to n1, which have the same msg_id.",
+    plan() {
+      const requests = [500, 2000 + dropWithinMs].map((at) => ({ at, node: 'n1', body: observe.request }))
+      return plan({ nodes: nodeIds(2), requests, faults: [{ kind: 'crash', node: 'n2', at: 1000 }] })
+    },
+  },
   // Loss needs 4 to 6 nodes. Fewer have too few helpers, and with more, a refutation sometimes spreads too slowly.
   generatedScenario({
     name: 'generated-stalls',

@@ -113,6 +113,15 @@ export const scenarios: Scenario[] = [
     faultModel,
     workload: (_, { nodes, endsAt }) => planPolls(nodes.length, endsAt + settleMs, [], 'normal'),
   }),
+  {
+    name: 'several-clients',
+    title: 'Two nodes; several clients ask n1 for φ, and their requests have the same msg_id.',
+    plan() {
+      const body = { type: 'suspicion', threshold: 8 }
+      const requests = [3000, 10_300, 11_600].map((at) => ({ at, node: 'n1', body }))
+      return { ...planPolls(2, 12_000), operations: plan({ requests }).operations }
+    },
+  },
 ]
 
 /** Two nodes, with loss so that their gaps differ. Polls are rare until the last `settleMs`. */
