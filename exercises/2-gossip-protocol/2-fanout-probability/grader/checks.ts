@@ -3,7 +3,7 @@ import { binomialBounds, chernoffBound, lgamma } from '#statistics'
 import { computeSingleSenderMiss, findSingleSenderFanout, solveInfectForever } from '#theory'
 import type { Operation } from '#trace'
 
-/** The probability that one statistical test rejects a correct program. Grading runs two for each of 11 parameter sets. */
+/** The probability that one statistical test rejects a correct program. Grading runs two for each of 17 parameter sets. */
 const errorRate = 2e-8
 
 /** Identical results fail only if they are less probable than this. */
@@ -227,10 +227,14 @@ function computeModeProbability(trials: number, p: number): number {
 export function* matchesTheory(run: Run) {
   for (const { operation, contradiction } of findSimulations(run))
     yield contradiction && failWithNotes(operation, [], contradiction)
-  const hint =
+  const modelHint =
     'In each round, every informed node contacts `fanout` distinct random peers. A newly informed node starts in the next round.'
+  // A wrong model fails the short simulations first.
+  const precisionHint =
+    'This many trials leave little noise. Run all of them, and pick each peer with the same probability.'
   for (const pool of poolSimulations(run)) {
     const deviation = testDeliveryRate(pool) ?? testMeanRounds(pool)
+    const hint = pool.params.trials > 1000 ? precisionHint : modelHint
     yield deviation && failPool(pool, hint, deviation)
   }
 }

@@ -36,7 +36,7 @@ export default defineGrader({
       'simulations',
       'simulate_gossip gets the delivery rate and rounds right, apart from noise',
       matchesTheory,
-      { judges: subjects.replies('simulate_gossip'), only: ['simulations'] },
+      { judges: subjects.replies('simulate_gossip'), only: ['simulations', 'many-trials'] },
     ),
     // Comes after the simulation checks, because a wrong simulation would be the root cause.
     check(

@@ -71,6 +71,19 @@ const simulations = [
   simulate({ nodes: 6, fanout: 5, rounds: 3, trials: 20 }),
 ]
 
+/**
+ * A program that runs far fewer trials than requested is too noisy for about half of these. The clusters are tiny, so that
+ * slow programs don't time out. Every success takes all the rounds, so a rounded mean is still exact.
+ */
+const preciseSimulations = [
+  { nodes: 3, fanout: 1, rounds: 2 },
+  { nodes: 4, fanout: 1, rounds: 2 },
+  { nodes: 5, fanout: 1, rounds: 3 },
+  { nodes: 6, fanout: 1, rounds: 3 },
+  { nodes: 5, fanout: 2, rounds: 2 },
+  { nodes: 6, fanout: 2, rounds: 2 },
+].flatMap((params) => simulate({ ...params, trials: 10_000 }))
+
 /** Retries until success is likely enough for the average number of rounds to be defined. */
 function drawSimulation(rng: Rng): Body[] {
   const nodes = randInt(rng, 4, 15)
@@ -173,6 +186,11 @@ export const scenarios: Scenario[] = [
         nodes: ['n1'],
         requests: examples.map((body, index) => ({ at: 100 * index, node: 'n1', body })),
       }),
+  },
+  {
+    name: 'many-trials',
+    title: 'One node runs simulations of 10,000 trials each.',
+    plan: () => planScript(preciseSimulations),
   },
 ]
 
