@@ -68,12 +68,31 @@ export function* servesLoneBuyers(run: Run) {
         split,
         ...explainLostSeats(run, repliedAt),
         step.requested(buy),
+        describeOvertakenRequest(run, buy),
         step.replied(buy),
         step.note(repliedAt, describeBalances(run, seats - sold, sent.reply?.event), { node }),
         lateGain && describeChange(lateGain),
       ],
     })
   }
+}
+
+/** A message that the seller sent during the purchase, that arrived after a later one, and that the peer didn't act on. */
+function describeOvertakenRequest(run: Run, { node, invokedAt, repliedAt }: Buy): Step | undefined {
+  const messages = run.messages({ from: node, since: invokedAt, before: repliedAt })
+  for (const message of messages) {
+    const { id, dest } = message.event
+    const [arrival] = message.deliveries
+    if (arrival === undefined || run.trace.events.some(({ cause }) => cause === arrival.id)) continue
+    const later = messages.find(
+      ({ event, deliveries }) =>
+        event.dest === dest && event.id > id && deliveries.some((delivery) => delivery.id < arrival.id),
+    )
+    if (later === undefined) continue
+    const overtaking = `${node} sent ${format.type(later.event.body.type)} later, but that arrived first`
+    return step.event(arrival, `${step.received(message).text} ${overtaking}. ${dest} sent nothing back.`)
+  }
+  return undefined
 }
 
 /** A sale has stalled if it turns buyers away for this long. */

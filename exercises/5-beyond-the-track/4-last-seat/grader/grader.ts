@@ -35,7 +35,10 @@ export default defineGrader({
       'no-false-rejections',
       'Without faults, a lone buyer gets a seat if any node has one left',
       servesLoneBuyers,
-      { judges: subjects.replies('buy'), only: ['hot-node', 'three-seats', 'generated-lone-buyers'] },
+      {
+        judges: subjects.replies('buy'),
+        only: ['hot-node', 'three-seats', 'generated-lone-buyers', 'overtaken-requests'],
+      },
     ),
     check('partition-sales', 'Each node can sell its share during a partition', sellsOwnShares, {
       judges: subjects.replies('buy'),

@@ -23,9 +23,10 @@ import {
   type Swarm,
   scriptSetup,
   standardRuns,
+  times,
   toShuffled,
 } from '#scenarios'
-import type { Contract } from '#trace'
+import type { Contract, Fault } from '#trace'
 import { buyerTimeoutMs, countSeats, findSales } from './checks.ts'
 
 export const contract: Contract = { open: { seats: 'integer' }, buy: {}, left: {} }
@@ -134,6 +135,20 @@ function planRush(rng: Rng, { nodes, phases, slots, endsAt }: Swarm) {
   )
 }
 
+/**
+ * Each node runs out in turn. A message that's sent as a buyer arrives takes 20 ms, and any other takes 5 ms. The buyers come
+ * just before a multiple of most timers' intervals, so a periodic message overtakes a request for seats.
+ */
+function planOvertakenRequests() {
+  const sellers = [...times(7, () => 'n2'), ...times(4, () => 'n1'), 'n2']
+  const buys = sellers.map((node, index) => buy(3000 * (index + 1) - 5, node))
+  const faults = buys.map(
+    ({ at }): Fault => ({ kind: 'latency', from: at, to: at + 4, latency: { kind: 'constant', ms: 20 } }),
+  )
+  const latency = { kind: 'constant', ms: 5 } as const
+  return planSale(sellers.length, buys, { nodes: nodeIds(2), latency, faults, startSpreadMs: 0 })
+}
+
 export const scenarios: Scenario[] = [
   {
     name: 'script',
@@ -197,6 +212,12 @@ export const scenarios: Scenario[] = [
     },
     workload: planRush,
   }),
+  {
+    name: 'overtaken-requests',
+    title:
+      "Two nodes and 12 seats; buyers arrive one at a time, and a node's later messages overtake its first.",
+    plan: planOvertakenRequests,
+  },
 ]
 
 export const limitRuns: LimitRuns = {

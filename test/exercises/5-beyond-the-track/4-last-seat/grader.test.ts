@@ -2,6 +2,7 @@ import { assert, expect, it } from 'vitest'
 import {
   neverOversells,
   sellsOut,
+  servesLoneBuyers,
 } from '../../../../exercises/5-beyond-the-track/4-last-seat/grader/checks.ts'
 import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader/grader.ts'
 import stub from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
@@ -49,6 +50,47 @@ it('keeps every "open" when shrinking removes requests', () => {
   const plan = buildScenarioPlan(grader, 'generated')
   const [smaller] = requestReduction.keep(plan, (part) => part === plan.operations.length - 1)
   expect(smaller?.operations.map(({ body }) => body.type)).toEqual([...plan.nodes.map(() => 'open'), 'buy'])
+})
+
+/** Moves one seat at a time, and ignores a request that is older than the sender's last heartbeat. */
+const ignoresOlderRequests: ProgramMain = (node) => {
+  const [peer = ''] = node.peers
+  let left = 0
+  let sent = 0
+  let newest = 0
+  node.on('open', ({ seats }) => {
+    left = seats / 2
+    return { type: 'open_ok' }
+  })
+  node.on('left', () => ({ type: 'left_ok', left }))
+  node.every(1000, () => node.send(peer, { type: 'heartbeat', count: ++sent }))
+  node.on('heartbeat', ({ count }) => {
+    newest = count
+  })
+  node.on('ask', ({ count }) => {
+    if (count < newest || left === 0) return
+    left--
+    node.send(peer, { type: 'give' })
+  })
+  node.on('give', () => {
+    left++
+  })
+  node.on('buy', (_, request) => {
+    if (left === 0) node.send(peer, { type: 'ask', count: ++sent })
+    node.after(100, () => {
+      node.reply(request, left === 0 ? { type: 'error', code: 22 } : { type: 'buy_ok' })
+      left = Math.max(0, left - 1)
+    })
+  })
+}
+
+it('shows the request for seats that was overtaken and ignored', () => {
+  const run = runPlan(ignoresOlderRequests, buildScenarioPlan(grader, 'overtaken-requests'))
+  const { steps = [] } = expectFailure(applyRule(servesLoneBuyers, run))
+  // The seventh buyer, at 20,995 ms, is the first to find n2 sold out. Its request takes 20 ms.
+  expect(steps.find(({ text }) => text.includes('"heartbeat" later, but that arrived first'))?.at).toBe(
+    21_015,
+  )
 })
 
 /** Sends each transfer once, as an increment. */

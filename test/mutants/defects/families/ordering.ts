@@ -10,6 +10,7 @@ export const ordering: Defect[] = [
     scopes: [
       hasPeers,
       except('1.1 1.2 1.5 2.5 3.2 3.3', 'Every hop takes the same time, so a link keeps its order.'),
+      except('2.4', 'Only another exchange between the same nodes can overtake one, and it repairs both.'),
       except('5.2', 'Tables are 1 s apart, and arrive within 50 ms.'),
       except(
         '1.3 2.3 3.4 4.1 4.2 4.3 4.4 4.5 5.3 5.5 5.6',
