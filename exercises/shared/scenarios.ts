@@ -3,18 +3,21 @@ import {
   type ClientRequest,
   type CoverageGoal,
   evenlySpacedTimes,
+  fullMeshTopology,
   lookalikeSetsScenario,
   midExchangeScenario,
   nodeIds,
   type PlanSetup,
   type Rng,
+  randomBroadcasts,
   randomDistinctValues,
   replicaLossRate,
   type Scenario,
+  scaleCaps,
   times,
   toShuffled,
 } from '#scenarios'
-import type { Fault } from '#trace'
+import type { Fault, PlanDraft } from '#trace'
 
 export const messageLossGoal: CoverageGoal = {
   name: 'a message between nodes is lost',
@@ -91,5 +94,22 @@ export const lookalikeBroadcasts = (
     const requests = writes.map(({ at, node, value }) => broadcastRequest(at, node, value))
     return buildPlan({ nodes, requests, readAt: lastAt + deadlineMs + 200, lingerMs: 1100 })
   })
+
+/**
+ * Exposes a message counter of 8 bits, even in a program that sends only when it has a new value. The values are `everyMs`
+ * apart, which must be long enough for each to need a message of its own.
+ */
+export const longStreamScenario = (
+  everyMs: number,
+  buildPlan: (setup: PlanSetup) => PlanDraft,
+): Scenario => ({
+  name: 'long-stream',
+  title: 'Two nodes; n1 receives 270 values, one at a time, so one link carries hundreds of messages.',
+  plan(rng) {
+    const requests = randomBroadcasts(rng, ['n1'], { count: 270, from: 100, everyMs })
+    const draft = buildPlan({ topology: fullMeshTopology(2), requests })
+    return { ...draft, caps: scaleCaps(draft) }
+  },
+})
 
 export const lossyNetwork = { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 }

@@ -45,6 +45,8 @@ it.each([
   ['5.2', 'request-id-omits-client', 'several-clients'],
   ['2.2', 'simulates-at-most-100-trials', 'many-trials'],
   ['5.4', 'drops-overtaken-messages', 'overtaken-requests'],
+  ['1.3', 'message-id-wraps-at-256', 'long-stream'],
+  ['1.4', 'message-id-wraps-at-256', 'long-stream'],
 ])('%s catches %s in %s', async (task, name, scenario) => {
   const defect = defects.find((other) => other.name === name) as Defect
   expect(await judgeCell(task, defect)).toMatchObject({ result: 'caught', scenario })

@@ -22,7 +22,7 @@ export {
 export type { FaultModel } from '../../rules/scenarios/fault-model.ts'
 export type { FaultSchedule } from '../../rules/scenarios/fault-schedule.ts'
 export type { Swarm } from '../../rules/scenarios/generated.ts'
-export { generatedScenario } from '../../rules/scenarios/generated.ts'
+export { generatedScenario, scaleCaps } from '../../rules/scenarios/generated.ts'
 export {
   type HistoryRequest,
   isolatedSetup,

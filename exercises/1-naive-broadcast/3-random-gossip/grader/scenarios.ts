@@ -27,7 +27,12 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { messageLossGoal, midExchangeBroadcasts, secondRestartScenario } from '../../../shared/scenarios.ts'
+import {
+  longStreamScenario,
+  messageLossGoal,
+  midExchangeBroadcasts,
+  secondRestartScenario,
+} from '../../../shared/scenarios.ts'
 import { convergenceMs, idleTraffic } from './checks.ts'
 
 /** The scenarios that last long enough to measure idle traffic, and end with all nodes up. */
@@ -194,6 +199,7 @@ export const scenarios: Scenario[] = [
       return planUntilIdle(swarm, drawDenseTopology(rng, swarm.nodes.length), requests)
     },
   }),
+  longStreamScenario(250, (setup) => plan({ ...setup, lingerMs: 500 })),
 ]
 
 /** No path is longer than two hops, even while a node is down. Longer ones could make slow gossip miss the deadline. */

@@ -36,6 +36,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
+import { longStreamScenario } from '../../../shared/scenarios.ts'
 import { type BatchLimits, defaultLimits } from './checks.ts'
 
 export const contract: Contract = {
@@ -250,6 +251,7 @@ export const scenarios: Scenario[] = [
       return planCrash(nodes.length, fillSlots(rng, slots), { node, at })
     },
   }),
+  longStreamScenario(2 * defaultLimits.maxDelayMs, plan),
 ]
 
 export const limitRuns = createLimitRuns({
