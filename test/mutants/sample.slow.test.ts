@@ -47,6 +47,7 @@ it.each([
   ['5.4', 'drops-overtaken-messages', 'overtaken-requests'],
   ['1.3', 'message-id-wraps-at-256', 'long-stream'],
   ['1.4', 'message-id-wraps-at-256', 'long-stream'],
+  ['5.3', 'table-holds-1024-items', 'limit-values-2'],
 ])('%s catches %s in %s', async (task, name, scenario) => {
   const defect = defects.find((other) => other.name === name) as Defect
   expect(await judgeCell(task, defect)).toMatchObject({ result: 'caught', scenario })

@@ -3,10 +3,12 @@ import {
   definePlans,
   evenlySpacedTimes,
   generatedSetScenarios,
+  type LimitRuns,
   replicaIds as nodes,
   partition,
   partitionInHalf,
   pickRandom,
+  type Rng,
   randInt,
   randomDistinctValues,
   replicaDefaults,
@@ -105,4 +107,19 @@ export const scenarios: Scenario[] = [
   }),
 ]
 
-export const limitRuns = createSetLimitRuns(plan, { canRemove: true })
+const setLimitRuns = createSetLimitRuns(plan, { canRemove: true })
+
+/** The usual run removes half of its values, and a design without tombstones never sends those to a peer. */
+function planAddsOnly(count: number, rng: Rng) {
+  const requests = randomDistinctValues(rng, count).map((element, index) => ({
+    at: 100 + index,
+    node: 'n1',
+    body: add(element),
+  }))
+  return plan({ nodes: nodes.slice(0, 2), requests })
+}
+
+export const limitRuns: LimitRuns = {
+  ...setLimitRuns,
+  values: [setLimitRuns.values, { judgedAs: 'generated', plan: planAddsOnly }],
+}
