@@ -40,6 +40,7 @@ export const step = schemaFor<Step>()(
     isCause: z.literal(true).optional(),
     isDecisive: z.literal(true).optional(),
     showsCode: z.literal(true).optional(),
+    isSelfContained: z.literal(true).optional(),
     isContext: z.literal(true).optional(),
     standsFor: standsFor.optional(),
     comparison: comparison.optional(),

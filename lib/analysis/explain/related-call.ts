@@ -18,6 +18,8 @@ export function pairCall(
   subject: Subject,
   calls: CallIndex,
 ): RecordedCall[] {
+  const { isSelfContained, eventId = -1 } = subject.cause ?? {}
+  if (isSelfContained && calls.callOf(calls.run.trace.events[eventId]) === call) return [call]
   const related = findRelatedCall(call, cited, subject, calls)
   if (related === undefined) return [call]
   if (related.node !== call.node || related.at > call.at) return [call, related]

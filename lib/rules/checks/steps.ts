@@ -35,6 +35,8 @@ export type Step = {
   isDecisive?: true
   /** Marks a message whose code is shown with the cause's, because the run doesn't show which of them has the bug. */
   showsCode?: true
+  /** Marks a cause whose code is shown alone, without a call that led to it. */
+  isSelfContained?: true
   /** Set if the check didn't cite this step; see `addContextSteps` and `addErrorSteps`. */
   isContext?: true
   /** The requests or faults that this step accounts for, if its event doesn't make that plain. */
