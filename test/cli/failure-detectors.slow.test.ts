@@ -4,7 +4,7 @@ import { gradeAsJson } from './in-process.ts'
 import { programPath } from './workbench.ts'
 
 it.each([
-  ['5.1', 'mistakes/no-suspicion-period.ts', 'live-member-dropped', 'n3', 'n2'],
+  ['5.1', 'mistakes/no-suspicion-period.ts', 'live-member-dropped', 'n1', 'n2'],
   ['5.2', 'mistakes/outage-counted-as-gap.ts', 'wrong-phi', 'n2', 'n1'],
 ])(
   '%s blames the observer, not the member that it misjudged',

@@ -278,6 +278,29 @@ it('shows that a node had the refutation before it dropped the member', async ()
   expect(kinds).toEqual(['learn', 'learn', 'forget'])
 })
 
+it.each([
+  ['5.1-stale-alive-cancels-timer', 'deliver', '.cancel()'],
+  ['5.1-stale-alive-clears-deadline', 'deliver', 'deadlines.delete(id)'],
+  ['5.1-only-the-accuser-starts-a-timer', 'learn', 'members.set(id, member)'],
+  ['5.1-only-the-accuser-counts-down', 'learn', 'Object.assign(row, news)'],
+])('%s never drops a suspect, and the report shows only the call behind the %s', async (name, kind, code) => {
+  const { report, failure } = await gradeProgram(name)
+  expect(failure?.reason).toBe('crashed-member-listed')
+  expect(findCauseStep(failure?.steps ?? [])?.kind).toBe(kind)
+  const opening = report.explanation?.events[report.explanation.opensOn]
+  expect(opening?.calls).toHaveLength(1)
+  expect(opening && listEventLines(opening)).toContainEqual(
+    expect.objectContaining({ text: expect.stringContaining(code), hasRun: true }),
+  )
+})
+
+it.each(['accuser-crashes', 'stale-suspect', 'stale-peer'])(
+  "5.1 accepts timers that only a node's own probes start, if it keeps probing suspects, in %s",
+  async (scenario) => {
+    expect(await findVerdict('5.1-keeps-probing-suspects', scenario)).toBe('passed')
+  },
+)
+
 it('shows the tombstone that arrived and changed nothing', async () => {
   const { report } = await gradeProgram('4.2-early-tombstone-from-peer-dropped')
   expect(listShownLines(report)).toContainEqual(expect.objectContaining({ line: 35, hasRun: true }))

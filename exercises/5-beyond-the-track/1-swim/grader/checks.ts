@@ -148,9 +148,15 @@ export function trustsReachableNodes(run: Run, onlyMember?: string) {
 }
 
 export function* dropsCrashedNodes(run: Run) {
-  yield* checkListsAfter(run, run.events('crash'), dropWithinMs)
   // A node that never fully rejoined comes and goes after its next crash too, but the rejoin check explains why.
-  if (applyRule(relistsRestartedNodes, run).kind === 'fails') return
+  const hasRejoined = applyRule(relistsRestartedNodes, run).kind !== 'fails'
+  // A node that reappears may also miss the deadline, and its reappearance says why.
+  if (hasRejoined) yield* staysDropped(run)
+  yield* checkListsAfter(run, run.events('crash'), dropWithinMs)
+  if (hasRejoined) yield* detectsByPinging(run)
+}
+
+function* staysDropped(run: Run) {
   for (const crash of run.events('crash')) {
     const member = crash.node
     const drops = new Map<string, MembershipEntry>()
@@ -178,7 +184,6 @@ export function* dropsCrashedNodes(run: Run) {
       })
     }
   }
-  yield* detectsByPinging(run)
 }
 
 /** How long before a crash the ping that detects it may have been sent. */
@@ -271,6 +276,8 @@ function* checkListsAfter(run: Run, faults: EventOf<'crash' | 'start'>[], within
     const observers = late.length === 0 ? node : format.list(late.map(({ observer }) => observer))
     const ownEntry = !isDown && entryAt(run, member, member, at)
     const [expected, detail] = isDown ? ['dropped', 'still listed'] : ['listed', "didn't list"]
+    const isStuck = isStuckSuspicion(run, first, at)
+    const duration = isStuck ? ` as suspect, after ${format.time(at - first.at)}` : ''
     yield fail({
       reason: isDown ? 'crashed-member-listed' : 'restarted-member-missing',
       message: `${member} should be ${expected} by every node from ${format.time(from)} on, but ${observers} ${detail} it.`,
@@ -279,10 +286,10 @@ function* checkListsAfter(run: Run, faults: EventOf<'crash' | 'start'>[], within
       steps: [
         step.fault(fault),
         ...(fault.kind === 'crash' ? explainUndetectedCrash(run, fault, node, at) : []),
-        first.at > 0 && describeChange(run, first),
+        ...(isStuck ? explainStuckSuspicion(run, first, at) : [first.at > 0 && describeChange(run, first)]),
         ownEntry &&
           step.note(at, `${member}'s own incarnation was ${ownEntry.incarnation}.`, { node: member }),
-        step.missing(at, `${node} ${detail} ${member}.`, { node }),
+        step.missing(at, `${node} ${detail} ${member}${duration}.`, { node }),
       ],
     })
   }
@@ -308,6 +315,56 @@ function* explainUndetectedCrash(run: Run, crash: EventOf<'crash'>, observer: st
   for (const entry of new Set([detections[0], detections.find(({ state }) => state === 'dropped'), own]))
     if (entry && entry !== entryAt(run, observer, member, until)) yield describeChange(run, entry)
   if (own === undefined) yield blameObserver(`${observer} never suspected ${member} after its crash.`)
+}
+
+/** Whether the entry is a suspicion that never ran out, although another one in the run did. */
+function isStuckSuspicion(run: Run, { state, at }: MembershipEntry, until: number): boolean {
+  const isOverdue = state === 'suspect' && until - at > 2 * suspicionMs
+  return isOverdue && getAllChanges(run).some((entry) => entry.state === 'dropped')
+}
+
+/** Shows where the suspicion came from, any outdated news that followed it, and the crashes of the peers behind those. */
+function* explainStuckSuspicion(run: Run, suspicion: MembershipEntry, until: number): Generator<Step> {
+  const { observer, member, event } = suspicion
+  const blame = (cause: Step): Step => ({ ...step.cause(cause), isSelfContained: true })
+  const suspected = describeChange(run, suspicion)
+  const [stale] = listStaleDeliveries(run, suspicion).filter(({ delivery }) => delivery.at <= until)
+  yield stale ? step.decisive(suspected) : blame(suspected)
+  if (stale) {
+    const { delivery, type, view } = stale
+    const text =
+      `${observer} received ${format.type(type)} from ${delivery.src}, which still listed ` +
+      `${delivery.src === member ? 'itself' : member} as alive with incarnation ${view.incarnation}.`
+    yield blame(step.event(delivery, text))
+  }
+  const peers = [run.triggerOf(event).from, stale?.delivery.src].filter((peer) => peer !== member)
+  for (const crash of run.events('crash'))
+    if (peers.includes(crash.node) && crash.id > event.id && crash.at <= until) yield step.fault(crash)
+}
+
+type StaleDelivery = { delivery: EventOf<'deliver'>; type: string; view: MembershipEntry }
+
+/**
+ * The messages that reached the observer after its suspicion, from nodes that listed the member as alive without a higher
+ * incarnation. Programs choose their message format, so this goes by the sender's list.
+ */
+function listStaleDeliveries(
+  run: Run,
+  { observer, member, incarnation, event }: MembershipEntry,
+): StaleDelivery[] {
+  const history = getMemberHistory(run, member)
+  return run
+    .messages({ to: observer })
+    .flatMap(({ event: send, deliveries: [delivery], drops }) => {
+      if (delivery === undefined || delivery.id < event.id || drops.length > 0) return []
+      // A list is read after a handler has run, so the handler's changes follow its messages in the trace.
+      const view = history.findLast(
+        (entry) => entry.observer === send.src && (entry.event.id < send.id || entry.cause === send.cause),
+      )
+      const isStale = view?.state === 'alive' && view.incarnation <= incarnation
+      return isStale ? { delivery, type: send.body.type, view } : []
+    })
+    .sort((a, b) => a.delivery.id - b.delivery.id)
 }
 
 /** The first request to the crashed member, and what a peer did when the sender then named that member to it. */

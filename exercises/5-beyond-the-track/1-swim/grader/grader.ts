@@ -22,6 +22,7 @@ import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 const modes: CheckOptions['modes'] = ['no-shrink']
 
 const withCrashes = ['crash', 'generated-crashes', 'generated-small', 'generated-rolling']
+const withLoneSurvivor = ['accuser-crashes', 'stale-suspect', 'stale-peer']
 
 /** SWIM membership. Each node's list shows members as alive or suspect, and omits those that it has dropped. */
 export default defineGrader({
@@ -58,7 +59,11 @@ export default defineGrader({
       'crash-detection',
       'A crashed node is pinged, suspected, and dropped by all within 32 s',
       dropsCrashedNodes,
-      { judges: subjects.all(subjects.storedValues, subjects.crashes), only: withCrashes, modes },
+      {
+        judges: subjects.all(subjects.storedValues, subjects.crashes),
+        only: [...withCrashes, ...withLoneSurvivor],
+        modes,
+      },
     ),
     check(
       'rejoin',

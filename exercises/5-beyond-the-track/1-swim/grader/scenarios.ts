@@ -74,9 +74,37 @@ function drawRollingRestart(rng: Rng, { nodes, endsAt }: Swarm): Fault[] {
   return faults
 }
 
+const findLastCrashAt = (faults: Fault[]) =>
+  Math.max(...faults.flatMap((fault) => (fault.kind === 'crash' ? fault.at : [])))
+
 function planUntilLastDrop(_: Rng, { nodes, network }: Swarm) {
-  const crashTimes = network.faults.flatMap((fault) => (fault.kind === 'crash' ? fault.at : []))
-  return plan({ nodes, readAt: Math.max(...crashTimes) + dropWithinMs })
+  return plan({ nodes, readAt: findLastCrashAt(network.faults) + dropWithinMs })
+}
+
+const stallFrom = (node: string, from: number): Fault => ({ kind: 'pause', node, from, to: from + stallMs })
+
+/** The node stalls and loses the messages that `peer` sends meanwhile, so it resumes with an outdated list. */
+const fallBehind = (node: string, peer: string, from: number): Fault[] => [
+  // The link comes first, so that it heals before the node resumes.
+  partition('one link', from, from + stallMs, partitionBetween([node], [peer])),
+  stallFrom(node, from),
+]
+
+/**
+ * The node is dropped, restarts, and has just refuted the drop at `rejoinedAt`. Many designs gossip "alive" only while
+ * it's recent news. The drop also shows that the program's suspicions can run out.
+ */
+function drawRejoin(rng: Rng, node: string): { outage: Fault; rejoinedAt: number } {
+  const restartAt = randInt(rng, 16_000, 17_000)
+  return {
+    outage: { kind: 'crash', node, at: 500, restartAt },
+    rejoinedAt: restartAt + randInt(rng, 3000, 4500),
+  }
+}
+
+/** Every node but one crashes for good. In a larger cluster, a peer's drop would hide a suspicion that never runs out. */
+function planLoneSurvivor(nodes: string[], faults: Fault[]) {
+  return plan({ nodes, faults, readAt: findLastCrashAt(faults) + dropWithinMs })
 }
 
 export const scenarios: Scenario[] = [
@@ -178,6 +206,54 @@ export const scenarios: Scenario[] = [
     },
     workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + 13_000, ...lockstep }),
   }),
+  {
+    name: 'accuser-crashes',
+    title:
+      'Three nodes; one crashes while another stalls. The third has time to suspect it, and then crashes too.',
+    // The stall keeps the survivor from noticing the crash first, so it hears of the suspicion secondhand.
+    seeds: 5,
+    plan(rng) {
+      const [member = '', accuser = '', survivor = ''] = toShuffled(rng, nodeIds(3))
+      const at = randInt(rng, 1000, 2000)
+      return planLoneSurvivor(nodeIds(3), [
+        stallFrom(survivor, at - 200),
+        { kind: 'crash', node: member, at },
+        { kind: 'crash', node: accuser, at: at + stallMs + 1000 },
+      ])
+    },
+  },
+  {
+    name: 'stale-suspect',
+    title: 'Two nodes; one restarts, stalls behind a broken link, and crashes just after it resumes.',
+    seeds: 2,
+    // Its last ping still says that it's alive, at the incarnation that its peer suspects.
+    plan(rng) {
+      const [member = '', survivor = ''] = toShuffled(rng, nodeIds(2))
+      const { outage, rejoinedAt } = drawRejoin(rng, member)
+      return planLoneSurvivor(nodeIds(2), [
+        outage,
+        ...fallBehind(member, survivor, rejoinedAt),
+        { kind: 'crash', node: member, at: rejoinedAt + stallMs + 5 },
+      ])
+    },
+  },
+  {
+    name: 'stale-peer',
+    title:
+      'Three nodes; one crashes while another stalls behind a broken link. That one resumes, and then crashes too.',
+    // In some runs, the survivor suspects the member too late, or tells the peer before it hears from it.
+    seeds: 6,
+    plan(rng) {
+      const [member = '', peer = '', survivor = ''] = toShuffled(rng, nodeIds(3))
+      const { outage, rejoinedAt } = drawRejoin(rng, member)
+      return planLoneSurvivor(nodeIds(3), [
+        outage,
+        { kind: 'crash', node: member, at: rejoinedAt },
+        ...fallBehind(peer, survivor, rejoinedAt),
+        { kind: 'crash', node: peer, at: rejoinedAt + stallMs + 1000 },
+      ])
+    },
+  },
 ]
 
 const limitNodes = nodeIds(4)
