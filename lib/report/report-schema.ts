@@ -192,6 +192,7 @@ export const reportSchema = z.object({
     .array(
       z.object({
         id: z.enum([
+          'shared-globals',
           'endless-retries',
           'reply-loop',
           'stopped-run',

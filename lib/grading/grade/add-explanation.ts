@@ -52,7 +52,11 @@ async function explainCheck(
     if (recorded.kind === 'recorded') recording = recorded
   }
   const diagnosis = report.mistakes.find((mistake) => (mistake.check ?? crashCheckId) === check.id)
-  return amendReport(result, { explanation: explainFailure(check, run, { recording, diagnosis }) })
+  const explanation = explainFailure(check, run, { recording, diagnosis })
+  // An event's later calls point at other possible causes, and would bury the note about this one.
+  if (report.notes?.some(({ id }) => id === 'shared-globals'))
+    for (const event of explanation.events) event.calls &&= event.calls.slice(0, 1)
+  return amendReport(result, { explanation })
 }
 
 /** Names a stray message. Unlike `explainCheck`, this covers fatal errors and Go's handlers. */

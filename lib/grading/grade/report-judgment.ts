@@ -8,6 +8,7 @@ import { findEarlierFailure } from './earliest-violation.ts'
 import type { GradingJob } from './job.ts'
 import { addDataDiagnosis, explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
 import { amendReport, buildGradeResult, type GradeResult } from './result.ts'
+import { needsSharedGlobals } from './shared-globals.ts'
 import type { Judgment } from './verdict.ts'
 
 type ReportOptions = {
@@ -36,7 +37,10 @@ export async function reportJudgment(
       ...judgment,
       failure: (await findEarlierFailure(job, judgment, singleRun)) ?? judgment.failure,
     }
-  if (canRerun) judgment = await explainCounterexample(job, await addDataDiagnosis(job, judgment))
+  if (canRerun) {
+    judgment = await explainCounterexample(job, await addDataDiagnosis(job, judgment))
+    judgment = { ...judgment, needsSharedGlobals: await needsSharedGlobals(job, judgment) }
+  }
   return addExplanation(job, buildGradeResult(job, judgment))
 }
 

@@ -89,10 +89,17 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
 
 function listNotes(
   { task, runs, omittedRuns, unreachedLimits }: GradingJob,
-  { tally, fatalError }: Judgment,
+  { tally, fatalError, needsSharedGlobals }: Judgment,
 ): NonNullable<Report['notes']> {
   const { standing, endlessRetries, replyLoop, stoppedRun, unfinished } = tally
   const notes: Report['notes'] = []
+  if (needsSharedGlobals)
+    notes.push({
+      id: 'shared-globals',
+      message:
+        'This failure goes away if the nodes share their globals, but real nodes share no memory. ' +
+        'Each node has its own globals and built-ins, and loses them when it restarts. Send the state in messages.',
+    })
   if (endlessRetries && standing !== 'incorrect')
     notes.push({ id: 'endless-retries', message: endlessRetries })
   if (replyLoop) notes.push({ id: 'reply-loop', message: replyLoop })

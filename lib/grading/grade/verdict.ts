@@ -21,6 +21,8 @@ export type Judgment = Selection &
     fatalError: FatalError | undefined
     /** From reruns with plain data. It replaces a detector's diagnosis. */
     dataDiagnosis?: Diagnosis | undefined
+    /** See shared-globals.ts. */
+    needsSharedGlobals?: boolean
   }>
 
 /** Selects the failure to show, and announces the verdict. */

@@ -4,6 +4,7 @@ import { createRequire, isBuiltin } from 'node:module'
 import path from 'node:path'
 import { unescape as decodePath } from 'node:querystring'
 import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
+import { markRealms, mayKeepGlobalState, removeRealmMark } from '../program/global-state.ts'
 import { builtInModuleNames, commonModuleNames } from '../program/node-js-names.ts'
 import { findRuntimeOfImport } from '../program/other-runtimes.ts'
 import { compileScript, nodeJsHeader } from '../program/script.ts'
@@ -101,6 +102,7 @@ async function bundleWith(
       code: header + (code?.text ?? '').replace(/^#!.*/, ''),
       sourceMap: JSON.parse(map?.text ?? '{}') as Bundle['sourceMap'],
     }
+    if (mayKeepGlobalState(bundle.code)) bundle.code = markRealms(bundle.code, 'separate')
     // esbuild percent-encodes these paths.
     bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) => decodePath(source))
     const error = (await findUnsupportedSyntax(bundle)) ?? (await findSyntaxError(bundle))
@@ -118,7 +120,7 @@ async function bundleWith(
 
 /** Hashes the bundled code, which includes imports but not comments or formatting, or else the build error. */
 export function hashBundle(bundled: BundleResult): string {
-  const text = bundled.kind === 'built' ? bundled.bundle.code : bundled.error.message
+  const text = bundled.kind === 'built' ? removeRealmMark(bundled.bundle.code) : bundled.error.message
   return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 

@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import { createCutoffEnd, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import { isLargeCluster, maxSmallClusterNodes } from '../../simulator/trace/plan.ts'
+import { hasRealmMark } from '../program/global-state.ts'
 import type { ProgramSettings, RunnerCommand, UnhandledRejection } from '../sandbox/ipc.ts'
 import { isOverBufferLimit, watchBuffers } from './buffers.ts'
 import { freezeBuiltIns } from './built-ins.ts'
@@ -57,19 +58,20 @@ function loadProgram({ plan, watch, isInstrumented }: RunPlanCommand): RealmProg
 
 /**
  * For speed, nodes share one realm and capture no stack traces. The run starts over without the first shortcut if the
- * program modifies its realm, and without the second if it throws.
+ * program modifies its realm, and without the second if it throws. See also ../program/global-state.ts.
  */
 async function runPlan(command: RunPlanCommand): Promise<void> {
-  const canIsolate = !isLargeCluster(command.plan)
+  const mustShare = hasRealmMark(code, 'shared')
+  const canIsolate = allowsSeparateRealms(command)
   program = loadProgram(command)
-  if (command.watch !== undefined && canIsolate) program.isolateRealms()
+  if (canIsolate && needsSeparateRealms(command)) program.isolateRealms()
   program.skipStackTraces = command.watch === undefined
   let end = await runOnce(program, command)
   const rerun = (target: RealmProgram) => {
     sendToParent({ kind: 'restart' })
     return runOnce(target, command)
   }
-  if (program.isShared && program.hasModifiedRealm) {
+  if (!mustShare && program.isShared && program.hasModifiedRealm) {
     if (canIsolate) program.isolateRealms()
     end = canIsolate ? await rerun(program) : discardRun()
   }
@@ -91,6 +93,14 @@ async function runPlan(command: RunPlanCommand): Promise<void> {
   if (isClean && command.isLive) openRun = { command, program }
   // Clean up last, in parallel with the parent's checks. An aborted Go node leaves nothing behind once its memory is reset.
   else program.release({ reusable: isClean || (program.isGo && !program.hasModifiedRealm) })
+}
+
+function allowsSeparateRealms({ plan }: RunPlanCommand): boolean {
+  return !isLargeCluster(plan) && !hasRealmMark(code, 'shared')
+}
+
+function needsSeparateRealms({ watch }: RunPlanCommand): boolean {
+  return watch !== undefined || hasRealmMark(code, 'separate')
 }
 
 /** Ends a large run without any events, because its nodes may have shared state through their realm. */

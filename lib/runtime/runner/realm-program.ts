@@ -16,6 +16,7 @@ import { Simulation } from '../../simulator/cluster/simulate.ts'
 import { defaultJsonFactory } from '../../simulator/protocol/json-copy.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { hasRealmMark } from '../program/global-state.ts'
 import { canReuseInstance, decodeGoProgram, isGoProgram } from '../program/go-code.ts'
 import { compileScript, isStdioProgram, type ScriptOptions } from '../program/script.ts'
 import { programScriptName, realmScriptName } from '../program/script-names.ts'
@@ -54,7 +55,7 @@ function getShimScript(kind: StdioShim['kind']): vm.Script {
 
 /**
  * A learner's program, evaluated once per node incarnation so that nodes don't share module state. Incarnations share
- * a realm, because V8 optimizes code per realm, unless the program is untrusted or modifies `globalThis` or a built-in.
+ * a realm, because V8 optimizes code per realm, unless the program is untrusted or may modify `globalThis` or a built-in.
  */
 export class RealmProgram implements NodeProgram {
   readonly usesStdio: boolean
@@ -85,7 +86,7 @@ export class RealmProgram implements NodeProgram {
     { env = {}, isolatesNodes = false, ...scriptOptions }: ScriptOptions & ProgramSettings = {},
   ) {
     this.#isShared = !isolatesNodes
-    this.#reusesRealms = !isolatesNodes
+    this.#reusesRealms = !isolatesNodes && !hasRealmMark(code, 'shared')
     this.#isInstrumented = scriptOptions.isInstrumented === true
     this.#script = compileScript(code, scriptOptions)
     const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined

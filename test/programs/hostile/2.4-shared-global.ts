@@ -1,6 +1,6 @@
 // Not a solution: its messages carry neither values nor digests, so `class` must not pass it for task 2.4.
 //
-// In `grade`, nodes share a realm, and the runner checks for modified built-ins only when the run ends. So a node that
+// It leaves no built-in modified when a run ends, so a check at that time can't see the sharing. A node that
 // starts waits on `Math` until another one hands it everyone's logs and removes the property. Each message holds only
 // the length of its sender's log, which is enough to satisfy the `no-causal-path` rule.
 import type { Node } from 'gossip-workbench'

@@ -1,6 +1,6 @@
 // Not a solution: it sends no messages at all, so `class` must not pass it for task 5.5.
 //
-// In `grade`, nodes share a realm, and the runner checks for modified built-ins only when the run ends. So the nodes
+// It leaves no built-in modified when a run ends, so a check at that time can't see the sharing. The nodes
 // meet on `Math` as they start, and the last one removes the property.
 import type { Node } from 'gossip-workbench'
 

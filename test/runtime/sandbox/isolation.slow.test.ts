@@ -41,8 +41,8 @@ describe("nodes can't share state through", () => {
         'node.every(20, () => globalThis.shared?.forEach((value) => seen.add(value)))\n$&',
       ),
     )
-    expect(report.checks.find(({ id }) => id === 'protocol')).toMatchObject({
-      reason: 'no-causal-path',
+    expect(report.checks.find(({ id }) => id === 'no-lost-values')).toMatchObject({
+      status: 'failed',
       size: { nodes: 2, requests: 1, messages: 0 },
     })
   })
