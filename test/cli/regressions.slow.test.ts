@@ -107,6 +107,7 @@ it.each([
   ['4.3-four-bit-counter-wraps', 'generated'],
   ['4.3-xor-rows-cancel', 'lookalikes'],
   ['4.5-null-keeps-old-value', 'generated'],
+  ['4.5-snapshot-shares-one-stamp', 'crossed-backlogs'],
   ['5.1-reaped-member-walks-back', 'limit-downtime'],
   ['5.2-generation-sanity-check', 'limit-downtime'],
   ['5.2-version-wraps-at-256', 'limit-uptime'],

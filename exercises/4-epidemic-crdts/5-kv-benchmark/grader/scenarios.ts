@@ -6,6 +6,7 @@ import {
   drawKeySlots,
   drawOperationMix,
   generatedScenario,
+  type LimitRuns,
   nodeIds,
   type PlanSetup,
   partition,
@@ -31,6 +32,7 @@ import {
 } from '#scenarios'
 import type { Contract, Fault, Json } from '#trace'
 import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
+import { listTimestampScenarios, planStaleBacklog } from './timestamp-scenarios.ts'
 
 export const contract: Contract = {
   bench_write: { key: 'string', value: 'any' },
@@ -289,9 +291,10 @@ export const scenarios: Scenario[] = [
     },
     workload: planGenerated,
   }),
+  ...listTimestampScenarios(planStore),
 ]
 
-export const limitRuns = createLimitRuns({
+const sharedLimitRuns = createLimitRuns({
   judgedAs: 'generated',
   hasPartitions: true,
   plan({ nodes, writes, faults, quietAt }) {
@@ -299,3 +302,11 @@ export const limitRuns = createLimitRuns({
     return planReadsAfter(quietAt, nodes, requests, sampleKeys(writes, 5), faults)
   },
 })
+
+export const limitRuns: LimitRuns = {
+  ...sharedLimitRuns,
+  keys: [
+    sharedLimitRuns.keys,
+    { judgedAs: 'generated', plan: (amount, rng) => planStaleBacklog(planStore, amount, rng) },
+  ],
+}
