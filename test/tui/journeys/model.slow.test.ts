@@ -210,8 +210,9 @@ async function finishAndReturn(model: Model, world: World): Promise<void> {
 
 const canSave = ({ task }: Model['view']) => task
 const canGrade = ({ isAboutTask }: Model['view']) => isAboutTask
-const isInChallenge = ({ screen, challenge, hasPicker }: Model['view']) =>
-  screen === 'play' && challenge && !hasPicker
+/** An overlay, such as the message log, hides the challenge's own actions. */
+const isInChallenge = ({ screen, challenge, hasPicker, actions }: Model['view']) =>
+  screen === 'play' && challenge && !hasPicker && actions.includes('Retry the challenge')
 
 /** What a learner presses to win a challenge. */
 const attacks: Record<string, string[]> = {

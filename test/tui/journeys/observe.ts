@@ -44,10 +44,10 @@ export function observe(session: TuiSession) {
       isWon: getVerdict(play)?.kind === 'won' && !play.challenge.isDemo,
     },
     passed: track?.entries.filter(({ status }) => status === 'passed').map((entry) => entry.task.number),
-    /** The keys of each entry in the footer and the row above it. */
-    footer: [...listOffered(keymap), ...listOffered(keymap, 'above-footer')].map((binding) =>
-      binding.meaning ? getKeys(binding) : [`:${binding.label}`],
-    ),
+    /** The keys of each entry in the footer and the row above it. A journey's world has no second language. */
+    footer: [...listOffered(keymap), ...listOffered(keymap, 'above-footer')]
+      .filter(({ meaning }) => meaning !== 'language')
+      .map((binding) => (binding.meaning ? getKeys(binding) : [`:${binding.label}`])),
     /** The available actions, by their description. */
     actions: keymap.bindings.some(({ meaning }) => meaning === 'actions')
       ? listActions(keymap, '').flatMap(({ description = '', isUnavailable }) =>
