@@ -30,6 +30,8 @@ export type Selection = Readonly<{ tally: Tally; failure: FeaturedFailure | unde
 
 /** A larger run often barely shrinks, so it's harder to follow than a small generated one. */
 const maxPreferredNodes = 5
+/** A long workload shrinks to a few requests, but they keep their late times. */
+const maxPreferredRequests = 250
 
 /**
  * Picks the first required check that failed, with traffic rules last, and the smallest of its failing runs that shows a
@@ -52,7 +54,8 @@ export function selectFailure(tally: Tally): FeaturedFailure | undefined {
   const isPreferred = (other: FailingRun) =>
     !isGenerated(other) &&
     other.run.plan.scenario !== lookalikesName &&
-    other.run.nodes.length <= maxPreferredNodes
+    other.run.nodes.length <= maxPreferredNodes &&
+    other.run.plan.operations.length <= maxPreferredRequests
   const failingRuns = sortBySize(candidates).sort((a, b) => Number(isPreferred(b)) - Number(isPreferred(a)))
   const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
   const failingRun = found?.failure ?? failingRuns.find(isPlain) ?? (failingRuns[0] as FailingRun)
