@@ -5,7 +5,7 @@ import { describeUnusualData } from '../../../report/unusual-data.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { attachUnits, sanitize, truncateStart, wrap, wrapIndented } from '../../format/text.ts'
-import { findFirstVisibleRow, renderCalls } from './calls.ts'
+import { findFirstVisibleRow, renderCalls, renderPrintedCalls } from './calls.ts'
 import { renderFigure } from './figures.ts'
 import { type EventBlock, fitEvents } from './fit-events.ts'
 import { renderRule, toOneLine } from './row.ts'
@@ -19,7 +19,8 @@ const minCodeRows = 8
 const guaranteedCodeRows = 4
 /** The headline stands on its own, so a short view leaves out the check's name. */
 const minTitledRows = 24
-const maxPrintedFunctionLines = 40
+/** With its verdict and commands, a printed report then has at most 60 lines. */
+const maxPrintedRows = 48
 
 type Layout = {
   /** A view that states the failure in its own words leaves out the headline. */
@@ -66,10 +67,12 @@ export function layOutExplanation(
     ? { rows: [], omitted: '' }
     : renderEventPane(explanation, style, { selected, height, hasHeadline, hasCode, causeRows: cause.length })
 
-  const room = Math.max(0, height - eventPane.rows.length - 1 - cause.length)
-  let code = renderCalls(calls, isZoomed ? { ...style, unfoldsCode: true } : style, {
-    maxFunctionLines: isPrinted && !isZoomed ? maxPrintedFunctionLines : Infinity,
-  })
+  const otherRows = eventPane.rows.length + 1 + cause.length
+  const room = Math.max(0, height - otherRows)
+  let code =
+    isPrinted && !isZoomed
+      ? renderPrintedCalls(calls, style, maxPrintedRows - otherRows)
+      : renderCalls(calls, isZoomed ? { ...style, unfoldsCode: true } : style)
   if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true })
   const scrolls = code.length > room && room > 0
   const visibleRows = scrolls ? room - 1 : Math.min(room, code.length)
