@@ -132,13 +132,17 @@ function planAroundFaults(rng: Rng, { nodes, phases, slots, endsAt, network }: S
   return planFailure(rng, nodes, { broadcasts, faultsEndAt: endsAt, settleMs: deliveryDeadlineMs + 700 })
 }
 
-const crashPairs = [true, false].flatMap((crashesAfterAck) =>
-  listVictims(6).flatMap((first) =>
-    listVictims(6)
+const listOrderedPairs = (size: number) =>
+  listVictims(size).flatMap((first) =>
+    listVictims(size)
       .filter((second) => second !== first)
-      .map((second) => ({ first, second, crashesAfterAck })),
-  ),
+      .map((second) => ({ first, second })),
+  )
+
+const crashPairs = [true, false].flatMap((crashesAfterAck) =>
+  listOrderedPairs(6).map((pair) => ({ ...pair, crashesAfterAck })),
 )
+const restartOrders = listOrderedPairs(3)
 
 // With ten nodes and at most eight neighbors each, every tree has an internal node besides the root.
 export const scenarios: Scenario[] = [
@@ -300,6 +304,24 @@ export const scenarios: Scenario[] = [
     faultModel: network,
     workload: planAroundFaults,
   }),
+  {
+    name: 'restart-pairs',
+    title: 'Three nodes. Two crash, and restart less than a hop apart with empty state.',
+    // Every tree of three nodes is a path, so in one of the runs a leaf's only neighbor hasn't caught up yet.
+    seeds: restartOrders.length,
+    plan(rng, run) {
+      const { first, second } = pickInTurn(run.index, restartOrders)
+      const origin = nodeIds(3).find((node) => node !== first && node !== second)
+      return planFailure(rng, nodeIds(3), {
+        broadcasts: [[1100, origin, randomDistinctValues(rng, 1)[0]]],
+        faults: [
+          { kind: 'crash', node: first, at: 2005, restartAt: 3005 },
+          { kind: 'crash', node: second, at: 2005, restartAt: 3010 },
+        ],
+        faultsEndAt: 3010,
+      })
+    },
+  },
 ]
 
 const overTree = createLimitRuns({

@@ -18,9 +18,12 @@ import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tre
 import { crash, pause } from '../../../simulator/fixtures.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { setUpMutants } from '../../../support/mutants.ts'
 import { encodesValues, installBroadcastHandlers } from '../../../support/programs.ts'
 import { detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 import { simulateTree, type TimedBroadcast } from './fixtures.ts'
+
+const loadTask = await setUpMutants()
 
 /** The solution, without the messages that `isDropped` selects. */
 const dropSends =
@@ -145,6 +148,18 @@ describe('delivery checks', () => {
     const run = simulateTree(waitsForSubtree, values, [crash('n2', 1600, 2500), pause('n1', 2520, 4000)])
     expect(applyRule(catchesUp, run)).toEqual({ kind: 'holds' })
   })
+})
+
+it('withholds the star for restarts if a leaf gets nothing from a neighbor that restarted too', async () => {
+  const { gradeMutant } = await loadTask('3.2')
+  const relay = "node.send(neighbor, { type: 'recovered', messages })"
+  const runs = [1001, 1002, 1003, 1004, 1005, 1006].map((seed) => `restart-pairs:${seed}`).join(' ')
+  const listKinds = async (replacement: string) =>
+    (await gradeMutant('variants/stars.ts', relay, replacement, runs)).map(
+      ({ run }) => applyRule(catchesUp, run).kind,
+    )
+  expect(await listKinds('')).toContain('fails')
+  expect(await listKinds(relay)).not.toContain('fails')
 })
 
 describe('cost checks', () => {
