@@ -168,6 +168,21 @@ export const scenarios: Scenario[] = [
       return plan({ nodes, requests, faultFreeAt: endsAt, readAt: endsAt + settleMs })
     },
   }),
+  {
+    name: 'split-millisecond',
+    title: "Four nodes each accept two adds in one millisecond, so a round can fall between a node's adds.",
+    // A later add would repair a count whose version is the time, so each node has one chance. Most intervals divide one of
+    // these times. Simulated timers fire on whole milliseconds, so the clocks tick halfway between those.
+    plan() {
+      const nodes = nodeIds(4)
+      const requests = [2800, 3000, 3600, 4000].flatMap((at, index) => [
+        add(at - 0.25, `n${index + 1}`, 1),
+        add(at + 0.25, `n${index + 1}`, 2),
+      ])
+      const skew = Object.fromEntries(nodes.map((node) => [node, 0.5]))
+      return plan({ nodes, requests, skew, startSpreadMs: 0 })
+    },
+  },
 ]
 
 export const limitRuns = createLimitRuns({

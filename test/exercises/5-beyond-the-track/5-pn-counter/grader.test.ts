@@ -4,7 +4,8 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/5-beyond-the-track/5-pn-counter/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { setUpMutants } from '../../../support/mutants.ts'
-import { findFailedChecks } from '../../../support/task-grading.ts'
+import { runPlan } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
 
 const loadTask = await setUpMutants()
 
@@ -23,6 +24,34 @@ const bugs: [bug: string, check: string, scenario: string, file: string, from: s
 it.each(bugs)('a program that %s fails %s', async (_, check, scenario, file, from, to) => {
   const evaluations = await (await loadTask('5.5')).gradeMutant(file, from, to, scenario)
   expect(evaluations.flatMap(({ run }) => findFailedChecks(grader, run))).toContain(check)
+})
+
+it.each([200, 300, 700])('fails a version that is the time, with rounds %i ms apart', (intervalMs) => {
+  const createCounter = (nextVersion: (node: Node, version: number) => number) => (node: Node) => {
+    const own = { version: 0, total: 0 }
+    const entries = new Map([[node.id, own]])
+    node.on('add', ({ delta }) => {
+      Object.assign(own, { version: nextVersion(node, own.version), total: own.total + delta })
+      return { type: 'add_ok' }
+    })
+    node.on('read', () => ({
+      type: 'read_ok',
+      value: [...entries.values()].reduce((sum, { total }) => sum + total, 0),
+    }))
+    node.on('total', ({ version, total }, { src }) => {
+      if (version > (entries.get(src)?.version ?? 0)) entries.set(src, { version, total })
+    })
+    node.every(intervalMs, () => {
+      for (const peer of node.peers) node.send(peer, { type: 'total', ...own })
+    })
+  }
+  const listFailures = (nextVersion: Parameters<typeof createCounter>[0]) =>
+    findFailedChecks(
+      grader,
+      runPlan(createCounter(nextVersion), buildScenarioPlan(grader, 'split-millisecond')),
+    )
+  expect(listFailures((node) => node.now())).toEqual(['convergence'])
+  expect(listFailures((node, version) => Math.max(node.now(), version + 1))).toEqual([])
 })
 
 it('counts a repeated message once toward the 3 kB for catching up', async () => {
