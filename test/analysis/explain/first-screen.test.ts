@@ -88,6 +88,16 @@ it('opens on the sender that gave up on a value that arrived early, and then sho
   ])
 })
 
+it('opens on the receiver of a value that arrived early, if it answered as it does for a stored one', async () => {
+  const name = '1.5-gap-treated-as-final'
+  const alwaysAcks = readProgram(name).replace("seq > want ? 'early' : 'stored'", "'stored'")
+  const draw = await explain(name, { ...twoWrites, deliveryDelays: { 'n1>n2#1': [] } }, alwaysAcks)
+  expect(draw(Infinity)).not.toContain('never sent')
+  expect(draw(Infinity)).toMatch(
+    /n2 got 2222 ahead of 1111.*─ n2 handles items from n1.*─ n1 handles results from n2/s,
+  )
+})
+
 it("shows how the sender took the answer to a value that wasn't stored, even if it arrived in order", async () => {
   const name = '1.5-gap-treated-as-final'
   const rejectsWhileBusy = readProgram(name).replace('seq === want', 'seq === want && seen.size === 0')

@@ -187,7 +187,7 @@ function describeIgnoredCopy(run: Run, link: StalledLink, copy: SentMessage, cop
 
 /**
  * The last steps, if the sender's last copy arrived ahead of an earlier value. A receiver that keeps values in order may
- * reject such a copy, so the sender has to try again.
+ * reject such a copy, so the sender has to try again. But if its answer reads like an ack, the sender was right to stop.
  */
 function describeEarlyCopy(run: Run, link: StalledLink, copy: SentMessage): Step[] | undefined {
   const { from, to, value } = link
@@ -196,6 +196,7 @@ function describeEarlyCopy(run: Run, link: StalledLink, copy: SentMessage): Step
   if (skipped === undefined) return undefined
   const text = `${to} got ${formatValue(value)} ahead of ${formatValue(skipped)}, which ${from} sent first, and didn't store it.`
   const answer = describeAnswer(run, link, copy)
+  if (mayBeAcked(run, copy)) return [step.cause(step.event(delivery, text, value)), ...answer]
   const unsent = describeUnsent(run, link, { transmission: copy })
   return [
     { ...step.event(delivery, text, value), showsCode: true },
@@ -205,11 +206,33 @@ function describeEarlyCopy(run: Run, link: StalledLink, copy: SentMessage): Step
 }
 
 /** The receiver's answer to the last copy. It may be a rejection that the sender took for an ack, so its code is shown. */
-function describeAnswer(run: Run, { from, to, until }: StalledLink, copy: SentMessage): Step[] {
-  const answer = run
-    .messages({ from: to, to: from, until })
+function describeAnswer(run: Run, { until }: StalledLink, copy: SentMessage): Step[] {
+  const answer = findAnswer(run, copy)
+  return answer && answer.event.at <= until ? [{ ...step.received(answer), showsCode: true }] : []
+}
+
+const findAnswer = (run: Run, copy: SentMessage): SentMessage | undefined =>
+  run
+    .messages({ from: copy.event.dest, to: copy.event.src })
     .find((message) => hasArrived(message) && run.triggerOf(message).message === copy)
-  return answer ? [{ ...step.received(answer), showsCode: true }] : []
+
+const listWords = (message: SentMessage | undefined): string[] =>
+  JSON.stringify(message?.event.body ?? {}).match(/[a-z]+/gi) ?? []
+
+/** A rejection has a word, such as `error` or `false`, that is neither in the copy nor in the ack of a value that was stored. */
+function mayBeAcked(run: Run, copy: SentMessage): boolean {
+  const { src, dest, body } = copy.event
+  const answer = findAnswer(run, copy)
+  if (answer === undefined) return false
+  const stored = run
+    .events('learn')
+    .map((learn) => run.triggerOf(learn).message)
+    .find(
+      (other) => other?.event.src === src && other.event.dest === dest && other.event.body.type === body.type,
+    )
+  const ack = stored && findAnswer(run, stored)
+  const ackWords = new Set([copy, ack].flatMap(listWords))
+  return ack === undefined || listWords(answer).every((word) => ackWords.has(word))
 }
 
 /** A value that the receiver of `copy` still lacked, because an earlier message on the link was lost or delayed. */
