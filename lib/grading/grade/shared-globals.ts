@@ -15,7 +15,7 @@ export async function needsSharedGlobals(job: GradingJob, { tally, failure }: Ju
   const failed = tally.fatalRun ?? violation?.failingRun.run
   // A run that hung or hit a limit would take too long to repeat.
   if (failed === undefined || !['finished', 'threw'].includes(failed.trace.end.kind)) return false
-  const plan = job.execution.usesStdio ? addReads(failed.plan) : failed.plan
+  const plan = addReads(failed.plan)
   const grader = { ...job.grader, checks: violation ? [violation.check] : [] }
   async function passesWith(mark: RealmMark): Promise<boolean> {
     const program = { ...bundle, code: markRealms(bundle.code, mark) }
@@ -26,7 +26,7 @@ export async function needsSharedGlobals(job: GradingJob, { tally, failure }: Ju
   return (await passesWith('shared')) && !(await passesWith('separate'))
 }
 
-/** Without requests, the observer wouldn't read a stdin/stdout node whose messages brought it no new value. */
+/** Without requests, the observer wouldn't read a node that has had no reason to change. */
 function addReads(plan: Plan): Plan {
   if (plan.observe === undefined) return plan
   const rounds = [listReadRequests(plan.observe).slice(0, 1)]

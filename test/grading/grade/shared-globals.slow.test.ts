@@ -31,6 +31,12 @@ const createMailbox = (box: string) => `function start(node) {
   })
 }
 `
+const sharesSet = `globalThis.seen ??= new Set()
+export default function (node) {
+  node.on('topology', () => ({ type: 'topology_ok' }))
+  node.on('broadcast', ({ message }) => { seen.add(message); return { type: 'broadcast_ok' } })
+  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
+}`
 const asNodeApi = 'export default start'
 const asStdio = `const handlers = {}
 const node = {
@@ -48,9 +54,10 @@ require('node:readline').createInterface({ input: process.stdin }).on('line', (l
 it.each([
   ['a built-in', createMailbox('Math.box') + asNodeApi],
   ['a prototype', createMailbox('Set.prototype.box') + asNodeApi],
+  ['a set', sharesSet],
   ["a stdin/stdout node's `global`", createMailbox('global.box') + asStdio],
   ['an implicit global', createMailbox('box').replace('delete box', 'box = undefined') + asStdio],
-])('fails nodes that share %s and clean up, and says why', async (_name, program) => {
+])('fails nodes that share %s, and says why', async (_name, program) => {
   const { report } = await harness.grade(program, 'program.js')
   expect(report.verdict).toBe('violated')
   expect(report.notes).toContainEqual(expect.objectContaining({ id: 'shared-globals' }))
