@@ -63,6 +63,7 @@ export function mayKeepGlobalState(code: string): boolean {
       if (start === -1) return false
       const after = line.slice(index + text.length)
       if (harmlessPrefix.test(line.slice(0, index)) || harmlessSuffix.test(after)) return false
+      if (isFunctionAlias(names.slice(start), line.slice(0, index), after)) return false
       return after.startsWith('(') ? !isPlainCall(names.slice(start)) : !isConstant(names.slice(start))
     }),
   )
@@ -80,6 +81,15 @@ function selectOwnCode(code: string): string {
 /** `Set()` and `Math.max()` are plain, but `Array.prototype.push()` modifies a built-in. */
 function isPlainCall(names: string[]): boolean {
   return names.length <= 2 || ['call', 'apply', 'bind'].includes(names.at(-1) ?? '')
+}
+
+/** As in `const log = console.log` and `const { floor, min } = Math`. */
+function isFunctionAlias([owner, ...keys]: string[], before: string, after: string): boolean {
+  const declaration = /^ *(?:var|let|const) (?:(\w+)|\{[\w:, ]*\}) = $/.exec(before)
+  if (!['Math', 'JSON', 'console'].includes(owner ?? '') || !declaration || after !== ';') return false
+  return (
+    keys.length === (declaration[1] === undefined ? 0 : 1) && !/__proto__|constructor/.test(before + keys)
+  )
 }
 
 function isConstant([owner = '', key = '']: string[]): boolean {

@@ -17,6 +17,7 @@ it.each([
   'global[node.id] ??= []',
   'const alias = Math; node.log(alias)',
   'const { prototype } = Array; node.log(prototype)',
+  'const { __proto__: base } = Math; node.log(base)',
   'Object.assign(JSON, node)',
   'Reflect.set(console, "", 1)',
   'node.log("", Math, "")',
@@ -35,6 +36,7 @@ it.each([
 it.each([
   'node.log(Math.max(Math.PI, Number.MAX_SAFE_INTEGER), new Map(), ",".length, undefined)',
   'node.log(node.peers.map(Number).filter(Boolean), node[Symbol.iterator])',
+  'const { floor, min } = Math; const debug = console.log; debug(floor(min(1, 2)))',
   'node.log(node instanceof Error, class extends Error { constructor() { super() } })',
   'node.log(Object.prototype.hasOwnProperty.call(node, "Set, Map"), node.constructor.name)',
   'const { performance } = require("node:perf_hooks"); node.log(performance.now()); delete node.box',
