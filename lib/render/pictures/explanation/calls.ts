@@ -11,6 +11,8 @@ import { renderRule, toOneLine } from './row.ts'
 export type CodeRow = { text: string; title: string; isError?: boolean | undefined }
 
 const maxPrintedFunctionLines = 40
+/** Folding a shorter helper would save too little to risk hiding the bug. */
+const minFoldedLines = 6
 
 type CallsLayout = {
   /** Gives a row of their own only to the key line's notes. The others appear if they fit beside their lines. */
@@ -38,6 +40,7 @@ export function renderPrintedCalls(calls: CallExcerpt[], style: RenderOptions, m
     functions
       .filter(({ lines }) => lines.length > 1)
       .slice(1)
+      .filter(({ lines }) => lines.length >= minFoldedLines)
       .filter(({ file, lines }) => file !== keyLine.file || !lines.some(({ line }) => line === keyLine.line)),
   )
   for (let kept = helpers.length; ; kept--) {
