@@ -169,11 +169,31 @@ function checkAgreement(run: Run, settled: SettledKey) {
     value: newest.entryId,
     expected: newest.value,
     actual: stale?.value,
-    steps: [staleWrite && describeWrite(staleWrite), ...otherSide, ...steps],
+    steps: [
+      staleWrite && describeWrite(staleWrite),
+      ...otherSide,
+      describeSource(run, stale, steps),
+      ...steps.map((cited) => showSender(run, cited)),
+    ],
   })
 }
 
 /** The write, and why the node lacks it. A message or a change with a repeated value may be about an earlier write. */
+/** If a failure needs many writes, a bulk transfer may have changed their timestamps. */
+const hasBacklog = (run: Run): boolean => getWrites(run).length > 10
+
+/** Adds the code that sent the step's message. */
+const showSender = (run: Run, cited: Step): Step =>
+  cited.kind === 'deliver' && hasBacklog(run) ? { ...cited, showsCode: true } : cited
+
+/** The message that brought a node its entry, if a newer one lost to it. */
+function describeSource(run: Run, stale: EntrySpan | undefined, steps: Step[]): Step | undefined {
+  const { message } = stale ? run.triggerOf(stale.startEvent) : {}
+  const hasLost = steps.some(({ kind, node }) => kind === 'deliver' && node === stale?.startEvent.node)
+  const isSuspect = message && hasLost && hasBacklog(run) && run.nodes.includes(message.event.src)
+  return isSuspect ? showSender(run, step.received(message)) : undefined
+}
+
 function explainWrite(run: Run, write: StoreWrite, node: string, deadline: number): Step[] {
   const isRepeat = findLastWrite(run, write, write.received.id) !== undefined
   return [describeWrite(write), ...(isRepeat ? [] : explainMissingWrite(run, write, node, deadline))]
@@ -265,7 +285,7 @@ export function* neverReverts(run: Run) {
       actual: span.value,
       steps: [
         describeStoreChange(run, original.startEvent),
-        deviation ?? describeStoreChange(run, span.startEvent),
+        showSender(run, deviation ?? describeStoreChange(run, span.startEvent)),
       ],
     })
   }
