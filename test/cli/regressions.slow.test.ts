@@ -295,7 +295,19 @@ it.each([
   )
 })
 
-it.each(['accuser-crashes', 'stale-suspect', 'stale-peer'])(
+it('fails a node whose suspicion is canceled by an "alive" with a lower incarnation', async () => {
+  expect(await findVerdict('5.1-lower-incarnation-cancels-timer', 'restarted-suspect')).toBe('violated')
+})
+
+it("shows the sender's code when an overwritten value comes back", async () => {
+  const { report, failure } = await gradeProgram('4.5-gossip-shares-one-stamp')
+  expect(failure?.reason).toBe('value-reverted')
+  expect(listShownLines(report)).toContainEqual(
+    expect.objectContaining({ text: expect.stringContaining('Math.max(...stamps)'), hasRun: true }),
+  )
+})
+
+it.each(['accuser-crashes', 'stale-suspect', 'stale-peer', 'restarted-suspect'])(
   "5.1 accepts timers that only a node's own probes start, if it keeps probing suspects, in %s",
   async (scenario) => {
     expect(await findVerdict('5.1-keeps-probing-suspects', scenario)).toBe('passed')

@@ -336,6 +336,12 @@ function* explainStuckSuspicion(run: Run, suspicion: MembershipEntry, until: num
       `${observer} received ${format.type(type)} from ${delivery.src}, which still listed ` +
       `${delivery.src === member ? 'itself' : member} as alive with incarnation ${view.incarnation}.`
     yield blame(step.event(delivery, text))
+  } else {
+    // The next suspicion may have replaced this one's timer.
+    const next = getAllChanges(run).find(
+      (entry) => entry.observer === observer && entry.state === 'suspect' && entry.event.id > event.id,
+    )
+    if (next && next.at < suspicion.at + suspicionMs) yield describeChange(run, next)
   }
   const peers = [run.triggerOf(event).from, stale?.delivery.src].filter((peer) => peer !== member)
   for (const crash of run.events('crash'))
@@ -346,7 +352,7 @@ type StaleDelivery = { delivery: EventOf<'deliver'>; type: string; view: Members
 
 /**
  * The messages that reached the observer after its suspicion, from nodes that listed the member as alive without a higher
- * incarnation. Programs choose their message format, so this goes by the sender's list.
+ * incarnation. Programs choose their message format, so this goes by the sender's list, if the message names the member.
  */
 function listStaleDeliveries(
   run: Run,
@@ -362,7 +368,8 @@ function listStaleDeliveries(
         (entry) => entry.observer === send.src && (entry.event.id < send.id || entry.cause === send.cause),
       )
       const isStale = view?.state === 'alive' && view.incarnation <= incarnation
-      return isStale ? { delivery, type: send.body.type, view } : []
+      const isAboutMember = send.src === member || JSON.stringify(send.body).includes(`"${member}"`)
+      return isStale && isAboutMember ? { delivery, type: send.body.type, view } : []
     })
     .sort((a, b) => a.delivery.id - b.delivery.id)
 }
@@ -421,8 +428,14 @@ const measureLoad = (run: Run) =>
 const countMentionedNodes = ({ event }: SentMessage) =>
   new Set(JSON.stringify(event.body).match(/\bn\d+\b/g)).size
 
-export const mentionedNodes = subjects.define('no message named a node by its ID, such as "n1"', (run) =>
-  run.messages().some((sent) => countMentionedNodes(sent) > 0),
+export const mentionedNodes = subjects.all(
+  subjects.define(
+    `no cluster had over ${maxNodesPerMessage} nodes`,
+    (run) => run.nodes.length > maxNodesPerMessage,
+  ),
+  subjects.define('no message named a node by its ID, such as "n1"', (run) =>
+    run.messages().some((sent) => countMentionedNodes(sent) > 0),
+  ),
 )
 
 export function* limitsMessageSize(run: Run) {

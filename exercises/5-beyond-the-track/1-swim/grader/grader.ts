@@ -22,7 +22,7 @@ import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 const modes: CheckOptions['modes'] = ['no-shrink']
 
 const withCrashes = ['crash', 'generated-crashes', 'generated-small', 'generated-rolling']
-const withLoneSurvivor = ['accuser-crashes', 'stale-suspect', 'stale-peer']
+const withLoneSurvivor = ['accuser-crashes', 'stale-suspect', 'stale-peer', 'restarted-suspect']
 
 /** SWIM membership. Each node's list shows members as alive or suspect, and omits those that it has dropped. */
 export default defineGrader({

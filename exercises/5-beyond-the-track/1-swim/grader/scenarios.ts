@@ -254,6 +254,22 @@ export const scenarios: Scenario[] = [
       ])
     },
   },
+  {
+    name: 'restarted-suspect',
+    title: 'Two nodes; one restarts twice, stalls behind a broken link, and crashes just after it resumes.',
+    // It has forgotten its refutation, so its last ping has a lower incarnation than the one that its peer suspects.
+    plan(rng) {
+      const [member = '', survivor = ''] = toShuffled(rng, nodeIds(2))
+      const { outage, rejoinedAt } = drawRejoin(rng, member)
+      const restartAt = rejoinedAt + 500
+      return planLoneSurvivor(nodeIds(2), [
+        outage,
+        { kind: 'crash', node: member, at: rejoinedAt, restartAt },
+        ...fallBehind(member, survivor, restartAt + 1),
+        { kind: 'crash', node: member, at: restartAt + stallMs + 5 },
+      ])
+    },
+  },
 ]
 
 const limitNodes = nodeIds(4)

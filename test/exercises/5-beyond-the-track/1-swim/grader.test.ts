@@ -161,13 +161,14 @@ it('shows a suspicion that never reached the node that still lists the member', 
 })
 
 it.each([
-  ['the outdated message if another suspicion ran out', true, 'deliver'],
-  ['no message if no suspicion ever ran out', false, undefined],
-])('for a suspect that is never dropped, blames %s', (_, doesN3Drop, kind) => {
+  ['the outdated message if another suspicion ran out', true, 'n1', 'deliver'],
+  ["the suspicion if the only message doesn't name the suspect", true, 'n3', 'learn'],
+  ['no message if no suspicion ever ran out', false, 'n1', undefined],
+])('for a suspect that is never dropped, blames %s', (_, doesN3Drop, named, kind) => {
   const steps = explainCrashOfN1((node) => {
     node.on('ping', () => {})
     // n4 never learns of the crash.
-    if (node.id === 'n4') node.after(8000, () => node.send('n2', { type: 'ping' }))
+    if (node.id === 'n4') node.after(8000, () => node.send('n2', { type: 'ping', named }))
     createProgram(([, ...others], at) => {
       if (doesN3Drop && node.id === 'n3' && at >= 15_000) return others
       return [{ ...alive('n1'), state: at >= 5000 && node.id !== 'n4' ? 'suspect' : 'alive' }, ...others]

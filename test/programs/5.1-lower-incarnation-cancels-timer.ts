@@ -1,0 +1,105 @@
+import type { Node } from 'gossip-workbench'
+
+type Entry = {
+  node: string
+  state: 'alive' | 'suspect' | 'dropped'
+  incarnation: number
+}
+
+const precedence = { alive: 0, suspect: 1, dropped: 2 }
+
+function isNewer(entry: Entry, current: Entry): boolean {
+  if (entry.incarnation !== current.incarnation)
+    return entry.incarnation > current.incarnation
+  return precedence[entry.state] > precedence[current.state]
+}
+
+/**
+ * SWIM membership. Each node probes one random member per second, so its load
+ * doesn't grow with the cluster. If the ping times out, three other members
+ * try, which rules out a single bad link. If they fail too, the member becomes
+ * a suspect and has 10 s to refute the suspicion by incrementing its
+ * incarnation number.
+ *
+ * Membership updates piggyback on pings and acks.
+ */
+export default function (node: Node<'5.1'>) {
+  // Dropped nodes stay in the table as tombstones, so that a stale update can't
+  // resurrect them.
+  const table = new Map<string, Entry>()
+  for (const id of node.nodeIds)
+    table.set(id, { node: id, state: 'alive', incarnation: 0 })
+  const entryOf = (id: string) => table.get(id) as Entry
+  let members = [...table.values()]
+  let recentlyUpdated: string[] = []
+
+  function store(entry: Entry) {
+    table.set(entry.node, entry)
+    members = [...table.values()].filter(({ state }) => state !== 'dropped')
+    const others = recentlyUpdated.filter((id) => id !== entry.node)
+    recentlyUpdated = [entry.node, ...others].slice(0, 4)
+  }
+
+  const due = new Map<string, number>()
+  node.every(250, () => { for (const [id, at] of due) if (node.now() >= at) apply({ ...entryOf(id), state: 'dropped' }) })
+  function apply(entry: Entry) {
+    if (entry.state === 'alive' && entry.incarnation !== entryOf(entry.node).incarnation) due.delete(entry.node)
+    if (!isNewer(entry, entryOf(entry.node))) return
+    if (entry.node === node.id) {
+      const incarnation = entry.incarnation + 1
+      store({ node: node.id, state: 'alive', incarnation })
+      return
+    }
+    store(entry)
+    if (entry.state === 'suspect') due.set(entry.node, node.now() + 10_000); else due.delete(entry.node)
+  }
+
+  // Include the receiver's own entry, so that it can refute a suspicion.
+  const updatesFor = (peer: string) =>
+    [node.id, peer, ...recentlyUpdated].map(entryOf)
+  const hasChanged = ({ state, incarnation }: Entry) =>
+    state !== 'alive' || incarnation > 0
+
+  /**
+   * Pings `peer`, or asks it to ping `target` (an indirect ping). Rejects on
+   * a timeout.
+   */
+  async function ping(peer: string, timeoutMs: number, target?: string) {
+    const type = target === undefined ? 'ping' : 'indirect_ping'
+    const request = { type, target, updates: updatesFor(peer) }
+    const { updates } = await node.rpc(peer, request, { timeoutMs })
+    updates.forEach(apply)
+  }
+
+  function sampleMembers(count: number, except?: string): Entry[] {
+    const pool = members.filter(
+      (entry) => entry.node !== node.id && entry.node !== except,
+    )
+    const picked: Entry[] = []
+    while (picked.length < count && pool.length > 0)
+      picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+    return picked
+  }
+
+  function probe(target: Entry) {
+    const pingThrough = (helper: Entry) => ping(helper.node, 700, target.node)
+    ping(target.node, 300)
+      .catch(() => Promise.any(sampleMembers(3, target.node).map(pingThrough)))
+      .catch(() => apply({ ...target, state: 'suspect' }))
+  }
+
+  node.every(1000, () => sampleMembers(1).forEach(probe))
+
+  node.on('ping', ({ updates }, { src }) => {
+    updates.forEach(apply)
+    return { type: 'ack', updates: updatesFor(src) }
+  })
+
+  node.on('indirect_ping', async ({ target, updates }, { src }) => {
+    updates.forEach(apply)
+    await ping(target, 700)
+    return { type: 'ack', updates: updatesFor(src) }
+  })
+
+  node.on('members', () => ({ type: 'members_ok', members }))
+}
