@@ -32,6 +32,8 @@ import {
 /** A terminal shows only the end of a report that exceeds its `height`, so such a report ends with the reason. */
 type PrintOptions = ReportRenderOptions & { height?: number }
 
+const maxBriefLines = 60
+
 /** The shell's prompt takes a row too. */
 const fits = (lines: string[], { height = Infinity }: PrintOptions) => lines.length < height
 
@@ -49,14 +51,14 @@ export function renderBriefReport(report: Report, style: PrintOptions & { base: 
   const header = renderHeader(report, style)
   const notes = renderNotes(report, style)
   if (report.verdict === 'passed') return joinParagraphs([header, renderTally(report, style), notes, omitted])
-  const failure = renderLeadingFailure(report, style)
   const commands = renderCommands(report, style)
   const others = renderOtherChecks(report, style)
-  const lines = joinParagraphs([header, failure, commands, others, notes])
+  const room = maxBriefLines - joinParagraphs([header, commands, others, notes]).length - 1
+  const lines = joinParagraphs([header, renderLeadingFailure(report, style, room), commands, others, notes])
   if (fits(lines, style)) return lines
   return joinParagraphs([
     header,
-    renderEvidence(report, style),
+    renderEvidence(report, style, room),
     others,
     notes,
     renderReason(report, style),
@@ -134,14 +136,16 @@ export function renderExampleReport(report: Report, style: PrintOptions): string
 }
 
 /** The explanation without its cause, which `renderReason` prints a few lines later. */
-function renderEvidence({ explanation }: Report, style: RenderOptions): string[] {
+function renderEvidence({ explanation }: Report, style: RenderOptions, maxRows = Infinity): string[] {
   if (explanation === undefined) return []
   const { cause: _, ...evidence } = explanation
-  return renderExplanation(evidence, style)
+  return renderExplanation(evidence, style, { maxRows })
 }
 
-function renderLeadingFailure(report: Report, style: ReportRenderOptions): string[] {
-  return report.explanation ? renderExplanation(report.explanation, style) : renderReason(report, style)
+function renderLeadingFailure(report: Report, style: ReportRenderOptions, maxRows = Infinity): string[] {
+  return report.explanation
+    ? renderExplanation(report.explanation, style, { maxRows })
+    : renderReason(report, style)
 }
 
 /** The leading check or the fatal error, and its likely cause. */

@@ -56,12 +56,12 @@ it("folds a long report's last helpers, but keeps the handler", async () => {
     ${['first', 'second', 'third'].map(declare).join('')}
   }`
   const { explanation } = await explain('0.1', 'one-client', source)
-  const lines = renderExplanation(explanation, plainStyle(80))
+  const lines = renderExplanation(explanation, plainStyle(80), { maxRows: 48 })
   expect(lines.length).toBeLessThanOrEqual(48)
   expect(lines.join()).toMatch(/echo_ok.*'first ran'.*function second.*22 lines not shown/)
-  expect(renderExplanation(explanation, { ...plainStyle(80), unfoldsCode: true }).join()).toContain(
-    "'third ran'",
-  )
+  expect(
+    renderExplanation(explanation, { ...plainStyle(80), unfoldsCode: true }, { maxRows: 48 }).join(),
+  ).toContain("'third ran'")
 })
 
 it('folds a reformatted function, but not an edited one', async () => {

@@ -19,14 +19,14 @@ const minCodeRows = 8
 const guaranteedCodeRows = 4
 /** The headline stands on its own, so a short view leaves out the check's name. */
 const minTitledRows = 24
-/** With its verdict and commands, a printed report then has at most 60 lines. */
-const maxPrintedRows = 48
 
 type Layout = {
   /** A view that states the failure in its own words leaves out the headline. */
   hasHeadline?: boolean
   selected?: number | undefined
   height?: number | undefined
+  /** Without a `height`, helper functions are folded to stay within this many rows, if possible. */
+  maxRows?: number
   /** Gives the whole height to the code. */
   isZoomed?: boolean | undefined
 }
@@ -56,7 +56,13 @@ export function renderExplanation(
 export function layOutExplanation(
   explanation: Explanation,
   style: RenderOptions,
-  { selected = explanation.opensOn, height = Infinity, hasHeadline = true, isZoomed = false }: Layout,
+  {
+    selected = explanation.opensOn,
+    height = Infinity,
+    maxRows = Infinity,
+    hasHeadline = true,
+    isZoomed = false,
+  }: Layout,
 ): ScrollingExplanation {
   const { paint, symbols } = style
   const isPrinted = height === Infinity
@@ -71,7 +77,7 @@ export function layOutExplanation(
   const room = Math.max(0, height - otherRows)
   let code =
     isPrinted && !isZoomed
-      ? renderPrintedCalls(calls, style, maxPrintedRows - otherRows)
+      ? renderPrintedCalls(calls, style, maxRows - otherRows)
       : renderCalls(calls, isZoomed ? { ...style, unfoldsCode: true } : style)
   if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true })
   const scrolls = code.length > room && room > 0
