@@ -32,8 +32,6 @@ import {
 /** A terminal shows only the end of a report that exceeds its `height`, so such a report ends with the reason. */
 type PrintOptions = ReportRenderOptions & { height?: number }
 
-const maxBriefLines = 60
-
 /** The shell's prompt takes a row too. */
 const fits = (lines: string[], { height = Infinity }: PrintOptions) => lines.length < height
 
@@ -51,14 +49,14 @@ export function renderBriefReport(report: Report, style: PrintOptions & { base: 
   const header = renderHeader(report, style)
   const notes = renderNotes(report, style)
   if (report.verdict === 'passed') return joinParagraphs([header, renderTally(report, style), notes, omitted])
+  const failure = renderLeadingFailure(report, style)
   const commands = renderCommands(report, style)
   const others = renderOtherChecks(report, style)
-  const room = maxBriefLines - joinParagraphs([header, commands, others, notes]).length - 1
-  const lines = joinParagraphs([header, renderLeadingFailure(report, style, room), commands, others, notes])
+  const lines = joinParagraphs([header, failure, commands, others, notes])
   if (fits(lines, style)) return lines
   return joinParagraphs([
     header,
-    renderEvidence(report, style, room),
+    renderEvidence(report, style),
     others,
     notes,
     renderReason(report, style),
@@ -136,16 +134,14 @@ export function renderExampleReport(report: Report, style: PrintOptions): string
 }
 
 /** The explanation without its cause, which `renderReason` prints a few lines later. */
-function renderEvidence({ explanation }: Report, style: RenderOptions, maxRows = Infinity): string[] {
+function renderEvidence({ explanation }: Report, style: RenderOptions): string[] {
   if (explanation === undefined) return []
   const { cause: _, ...evidence } = explanation
-  return renderExplanation(evidence, style, { maxRows })
+  return renderExplanation(evidence, style)
 }
 
-function renderLeadingFailure(report: Report, style: ReportRenderOptions, maxRows = Infinity): string[] {
-  return report.explanation
-    ? renderExplanation(report.explanation, style, { maxRows })
-    : renderReason(report, style)
+function renderLeadingFailure(report: Report, style: ReportRenderOptions): string[] {
+  return report.explanation ? renderExplanation(report.explanation, style) : renderReason(report, style)
 }
 
 /** The leading check or the fatal error, and its likely cause. */

@@ -45,25 +45,6 @@ it("starts with the learner's handler, and folds the stub's functions that aren'
   expect(renderExplanation(explanation, { ...style, unfoldsCode: true }).join()).toContain('const pool')
 })
 
-it("folds a long report's last helpers, but keeps the handler", async () => {
-  const declare = (name: string) =>
-    `function ${name}() {\n${'  node.log()\n'.repeat(20)}  return '${name} ran'\n}\n`
-  const source = `export default function (node) {
-    node.on('echo', () => {
-      const echo = first() + second() + third()
-      return { type: 'echo_ok', echo }
-    })
-    ${['first', 'second', 'third'].map(declare).join('')}
-  }`
-  const { explanation } = await explain('0.1', 'one-client', source)
-  const lines = renderExplanation(explanation, plainStyle(80), { maxRows: 48 })
-  expect(lines.length).toBeLessThanOrEqual(48)
-  expect(lines.join()).toMatch(/echo_ok.*'first ran'.*function second.*22 lines not shown/)
-  expect(
-    renderExplanation(explanation, { ...plainStyle(80), unfoldsCode: true }, { maxRows: 48 }).join(),
-  ).toContain("'third ran'")
-})
-
 it('folds a reformatted function, but not an edited one', async () => {
   const reformatted = await format(shadowed, { parser: 'typescript', printWidth: 40, useTabs: true })
   expect((await explain('2.5', 'configured', reformatted)).folded).toEqual(['pickPeers'])

@@ -10,16 +10,10 @@ import { renderRule, toOneLine } from './row.ts'
 /** `title` is that of the row's call. `isError` marks the line at which the first call threw, with its notes. */
 export type CodeRow = { text: string; title: string; isError?: boolean | undefined }
 
-const maxPrintedFunctionLines = 40
-/** Folding a shorter helper would save too little to risk hiding the bug. */
-const minFoldedLines = 6
-
 type CallsLayout = {
   /** Gives a row of their own only to the key line's notes. The others appear if they fit beside their lines. */
   isCompact?: boolean
   maxFunctionLines?: number
-  /** Functions that take one line each, to save room. */
-  folded?: ExcerptFunction[]
 }
 
 /** The functions of each call, below its title. The first title is left to the caller. */
@@ -34,31 +28,12 @@ export function renderCalls(calls: CallExcerpt[], style: RenderOptions, layout: 
   })
 }
 
-/** Folds helpers until the code fits, starting with the last to run. Each call keeps its handler and its key line. */
-export function renderPrintedCalls(calls: CallExcerpt[], style: RenderOptions, maxRows: number): CodeRow[] {
-  const helpers = calls.flatMap(({ functions, keyLine }) =>
-    functions
-      .filter(({ lines }) => lines.length > 1)
-      .slice(1)
-      .filter(({ lines }) => lines.length >= minFoldedLines)
-      .filter(({ file, lines }) => file !== keyLine.file || !lines.some(({ line }) => line === keyLine.line)),
-  )
-  for (let kept = helpers.length; ; kept--) {
-    const rows = renderCalls(calls, style, {
-      maxFunctionLines: maxPrintedFunctionLines,
-      folded: helpers.slice(kept),
-    })
-    if (rows.length <= maxRows || kept === 0) return rows
-  }
-}
-
 function renderFunctions(
   { keyLine, hasThrown, functions }: CallExcerpt,
   style: RenderOptions,
   {
     isCompact,
     maxFunctionLines,
-    folded = [],
     isFirst,
     namesFiles,
   }: CallsLayout & { isFirst: boolean; namesFiles: boolean },
@@ -71,9 +46,8 @@ function renderFunctions(
     if (isNewFile && namesFiles) rows.push({ text: paint('quiet', toOneLine(code.file)) })
     const [head] = code.lines
     const hasGap = !isNewFile && Number(head?.line) - 1 !== previous?.lines.at(-1)?.line
-    if (head && (code.isFolded || folded.includes(code)) && !style.unfoldsCode) {
-      const line = { line: head.line, text: head.text, followsGap: hasGap }
-      rows.push({ text: renderFoldedLine(line, describeFold(code), style) })
+    if (head && code.isFolded && !style.unfoldsCode) {
+      rows.push({ text: renderFoldedLine({ line: head.line, text: head.text, followsGap: hasGap }, style) })
       continue
     }
     const { lines, dedent } = layOutFunction(code, keyLine.line, maxFunctionLines)
@@ -88,9 +62,6 @@ function renderFunctions(
   }
   return rows
 }
-
-const describeFold = ({ isFolded, lines }: ExcerptFunction): string =>
-  isFolded ? 'from the stub' : `${pluralize(lines.length - 1, 'line')} not shown`
 
 /** One screen lays a function out several times, and highlighting is the slow part. */
 const tokensByFunction = new WeakMap<ExcerptFunction, SyntaxToken[][]>()

@@ -64,11 +64,10 @@ export function renderSourceLine(
 /** One row in place of a function, from its first line. */
 export function renderFoldedLine(
   { line, text, followsGap = false }: SourceLine,
-  reason: string,
   style: RenderOptions,
 ): string {
   const { symbols, width } = style
-  const note = style.hideCommandHints ? `${reason} (z)` : reason
+  const note = style.hideCommandHints ? 'from the stub (z)' : 'from the stub'
   const room = width - gutter - note.length - 2
   const head = fitLine(`${toOneLine(text).trim()} ${symbols.ellipsis}`, room, symbols.ellipsis)
   const skipped = [{ from: 0, to: head.length }]

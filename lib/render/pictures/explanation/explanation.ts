@@ -5,7 +5,7 @@ import { describeUnusualData } from '../../../report/unusual-data.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { attachUnits, sanitize, truncateStart, wrap, wrapIndented } from '../../format/text.ts'
-import { findFirstVisibleRow, renderCalls, renderPrintedCalls } from './calls.ts'
+import { findFirstVisibleRow, renderCalls } from './calls.ts'
 import { renderFigure } from './figures.ts'
 import { type EventBlock, fitEvents } from './fit-events.ts'
 import { renderRule, toOneLine } from './row.ts'
@@ -19,14 +19,13 @@ const minCodeRows = 8
 const guaranteedCodeRows = 4
 /** The headline stands on its own, so a short view leaves out the check's name. */
 const minTitledRows = 24
+const maxPrintedFunctionLines = 40
 
 type Layout = {
   /** A view that states the failure in its own words leaves out the headline. */
   hasHeadline?: boolean
   selected?: number | undefined
   height?: number | undefined
-  /** Without a `height`, helper functions are folded to stay within this many rows, if possible. */
-  maxRows?: number
   /** Gives the whole height to the code. */
   isZoomed?: boolean | undefined
 }
@@ -56,13 +55,7 @@ export function renderExplanation(
 export function layOutExplanation(
   explanation: Explanation,
   style: RenderOptions,
-  {
-    selected = explanation.opensOn,
-    height = Infinity,
-    maxRows = Infinity,
-    hasHeadline = true,
-    isZoomed = false,
-  }: Layout,
+  { selected = explanation.opensOn, height = Infinity, hasHeadline = true, isZoomed = false }: Layout,
 ): ScrollingExplanation {
   const { paint, symbols } = style
   const isPrinted = height === Infinity
@@ -73,12 +66,10 @@ export function layOutExplanation(
     ? { rows: [], omitted: '' }
     : renderEventPane(explanation, style, { selected, height, hasHeadline, hasCode, causeRows: cause.length })
 
-  const otherRows = eventPane.rows.length + 1 + cause.length
-  const room = Math.max(0, height - otherRows)
-  let code =
-    isPrinted && !isZoomed
-      ? renderPrintedCalls(calls, style, maxRows - otherRows)
-      : renderCalls(calls, isZoomed ? { ...style, unfoldsCode: true } : style)
+  const room = Math.max(0, height - eventPane.rows.length - 1 - cause.length)
+  let code = renderCalls(calls, isZoomed ? { ...style, unfoldsCode: true } : style, {
+    maxFunctionLines: isPrinted && !isZoomed ? maxPrintedFunctionLines : Infinity,
+  })
   if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true })
   const scrolls = code.length > room && room > 0
   const visibleRows = scrolls ? room - 1 : Math.min(room, code.length)
