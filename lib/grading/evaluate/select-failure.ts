@@ -30,8 +30,9 @@ export type Selection = Readonly<{ tally: Tally; failure: FeaturedFailure | unde
 
 /** A larger run often barely shrinks, so it's harder to follow than a small generated one. */
 const maxPreferredNodes = 5
-/** A long workload shrinks to a few requests, but they keep their late times. */
-const maxPreferredRequests = 250
+
+/** Such a workload shrinks to a few requests, but they keep their late times. */
+const isLongStream = ({ run }: FailingRun): boolean => (run.plan.operations[250]?.at ?? 0) > 20_000
 
 /**
  * Picks the first required check that failed, with traffic rules last, and the smallest of its failing runs that shows a
@@ -55,7 +56,7 @@ export function selectFailure(tally: Tally): FeaturedFailure | undefined {
     !isGenerated(other) &&
     other.run.plan.scenario !== lookalikesName &&
     other.run.nodes.length <= maxPreferredNodes &&
-    other.run.plan.operations.length <= maxPreferredRequests
+    !isLongStream(other)
   const failingRuns = sortBySize(candidates).sort((a, b) => Number(isPreferred(b)) - Number(isPreferred(a)))
   const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
   const failingRun = found?.failure ?? failingRuns.find(isPlain) ?? (failingRuns[0] as FailingRun)
