@@ -6,6 +6,7 @@ import {
   groupBy,
   memoizePerRun,
   type Run,
+  type Step,
   step,
   subjects,
   sum,
@@ -98,11 +99,10 @@ function* keepsTotal(run: Run, deadline: number, endsAt: number) {
     if (after === total || until <= deadline || change.at >= endsAt) continue
     const at = Math.max(deadline, change.at)
     const sent = run.messages({ to: node }).filter(({ event }) => event.at > change.at && event.at < at)
-    const lastMessage = sent.findLast(hasPayload)
     const since = adds.findLast((add) => add.node !== node)?.sent.deliveries[0]
     // A later change from a peer is a wrong merge, and not a missed count.
     const hasMissedAdd = since && (change.trigger.kind !== 'node' || change.event.id < since.id)
-    const asPush = lastMessage ? [step.sent(lastMessage)] : []
+    const asPush = describePush(sent, Boolean(hasMissedAdd) && change.trigger.kind === 'client', at)
     const addsClause = adds.length === 1 ? 'the only add was' : `the adds (${listDeltas(adds)}) sum to`
     yield fail({
       reason: 'wrong-total',
@@ -124,6 +124,14 @@ function* keepsTotal(run: Run, deadline: number, endsAt: number) {
       ],
     })
   }
+}
+
+/** If a node's value last changed with its own add, that add isn't to blame, but a message that changed nothing may be. */
+function describePush(sent: SentMessage[], isOwnAdd: boolean, until: number): Step[] {
+  const last = sent.findLast(hasPayload)
+  if (last === undefined) return []
+  const hasArrived = (last.deliveries[0]?.at ?? Infinity) <= until
+  return [isOwnAdd && hasArrived ? step.cause(step.received(last)) : step.sent(last)]
 }
 
 export const catchUps = subjects.define(

@@ -1,5 +1,8 @@
-import { expect, it } from 'vitest'
+import { assert, expect, it } from 'vitest'
+import { convergesToTotal } from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader/checks.ts'
 import grader from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader/grader.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/5-beyond-the-track/5-pn-counter/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
@@ -52,6 +55,15 @@ it.each([200, 300, 700])('fails a version that is the time, with rounds %i ms ap
     )
   expect(listFailures((node) => node.now())).toEqual(['convergence'])
   expect(listFailures((node, version) => Math.max(node.now(), version + 1))).toEqual([])
+})
+
+it("points at a peer's message, not at the node's own add, if the node missed another add", () => {
+  const ignoresGossip = (node: Node) =>
+    solution({ ...node, on: (type, handler) => node.on(type, type === 'gossip' ? () => {} : handler) })
+  const finding = applyRule(convergesToTotal, runPlan(ignoresGossip, buildScenarioPlan(grader, 'increments')))
+  assert(finding.kind === 'fails')
+  const cause = findCauseStep(finding.steps ?? [])
+  expect(cause).toMatchObject({ kind: 'deliver', link: { to: finding.nodes?.[0] } })
 })
 
 it('counts a repeated message once toward the 3 kB for catching up', async () => {
