@@ -58,9 +58,9 @@ it.each([200, 300, 700])('fails a version that is the time, with rounds %i ms ap
 })
 
 it("points at a peer's message, not at the node's own add, if the node missed another add", () => {
-  const ignoresGossip = (node: Node) =>
-    solution({ ...node, on: (type, handler) => node.on(type, type === 'gossip' ? () => {} : handler) })
-  const finding = applyRule(convergesToTotal, runPlan(ignoresGossip, buildScenarioPlan(grader, 'increments')))
+  const sendsNoCounts = (node: Node) =>
+    solution({ ...node, send: (dest, body) => node.send(dest, { ...body, increments: {} }) })
+  const finding = applyRule(convergesToTotal, runPlan(sendsNoCounts, buildScenarioPlan(grader, 'increments')))
   assert(finding.kind === 'fails')
   const cause = findCauseStep(finding.steps ?? [])
   expect(cause).toMatchObject({ kind: 'deliver', link: { to: finding.nodes?.[0] } })
