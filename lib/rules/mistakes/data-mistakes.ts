@@ -14,7 +14,7 @@ export const dataMistakes = {
       'and assigning to "__proto__" changes its prototype instead of adding a key.',
     fix:
       'Use a Map or a Set, because {} already has this property. ' +
-      'Send a Map as Object.fromEntries(map) where the task requires an object. Otherwise, send [...map], and read it with new Map(pairs).',
+      'Send a Map as Object.fromEntries(map) if the task requires an object, or else as [...map] for new Map() to read.',
     exampleTask: '4.3',
   },
   falsy: {
