@@ -1,11 +1,12 @@
-import { accessSync, constants, readFileSync, statSync } from 'node:fs'
+import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs'
 import { extname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { getErrorCode, toDiskError } from './disk-error.ts'
 import { readFileFormat } from './file-format.ts'
 import { describeFolder, findGoMainFiles } from './folder-advice.ts'
+import { listProgramSources, maxSourceBytes } from './program-sources.ts'
 
-/** Throws a UserError unless `file` is a readable, nonempty source file. */
+/** Throws a UserError unless `file` is a readable, nonempty source file, and neither it nor a file that it imports is too large. */
 export function checkProgramFile(file: string, adviceIfMissing = 'Check the path.'): void {
   try {
     const stats = statSync(file)
@@ -13,6 +14,8 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
     // Reading a pipe could block forever.
     if (!stats.isFile()) throw new UserError('not-a-file', `${file} is a pipe or device. Use a regular file.`)
     accessSync(file, constants.R_OK)
+    const isSource = extensions.includes(extname(file).toLowerCase())
+    if (isSource) for (const source of listProgramSources(file)) checkSize(source)
     const format = readFileFormat(file)
     // Running it anyway would surprise users who rely on the sandbox.
     if (format.kind === 'binary' && format.isGo)
@@ -21,7 +24,7 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
         `${file} is a compiled Go program. ` +
           'Pass its source instead, such as main.go, or use `grade --bin` to run it in real time, without the sandbox.',
       )
-    if (!extensions.includes(extname(file).toLowerCase()))
+    if (!isSource)
       throw new UserError(
         'not-a-program',
         `${file} must end in .ts, .js or .go. To run an executable, use \`grade --bin\`.`,
@@ -40,6 +43,15 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
         throw toDiskError(error, file) ?? error
     }
   }
+}
+
+function checkSize(file: string): void {
+  // The build reports an import that can't be read.
+  if (!existsSync(file) || statSync(file).size <= maxSourceBytes) return
+  throw new UserError(
+    'source-too-large',
+    `${file} is too large: a source file can have at most ${maxSourceBytes / 2 ** 20} MB. Remove generated code or data from it.`,
+  )
 }
 
 /** If `path` is a folder in which exactly one Go file defines `main`, returns that file. Otherwise returns `path`. */

@@ -3,6 +3,9 @@ import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { getImportBase, isRelativeImport, listImportPaths } from './import-paths.ts'
 import { listAncestors, resolveLinks } from './paths.ts'
 
+/** Over a hundred times a long solution. Building takes about twenty times a file's size in memory. */
+export const maxSourceBytes = 4 * 2 ** 20
+
 /** Lists the paths that a program's build depends on, including those where a missing import could appear. */
 export function listProgramSources(file: string): string[] {
   const paths = new Set([file])
@@ -14,7 +17,8 @@ export function listProgramSources(file: string): string[] {
 function listDependencies(file: string): string[] {
   try {
     // Reading a pipe could block forever.
-    if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return []
+    const stats = statSync(file, { throwIfNoEntry: false })
+    if (!stats?.isFile() || stats.size > maxSourceBytes) return []
     if (file.endsWith('.go')) return listGoDependencies(file)
     if (!/\.[cm]?[jt]sx?$/i.test(file)) return []
     const folder = getImportBase(file)

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
 import path from 'node:path'
 import { unescape as decodePath } from 'node:querystring'
-import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
+import type { Message as BuildMessage, BuildOptions, Loader, Plugin } from 'esbuild'
 import { markRealms, mayKeepGlobalState, removeRealmMark } from '../program/global-state.ts'
 import { builtInModuleNames, commonModuleNames } from '../program/node-js-names.ts'
 import { findRuntimeOfImport } from '../program/other-runtimes.ts'
@@ -30,6 +30,10 @@ export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
  */
 export async function bundleProgram(file: string, confinement?: Confinement): Promise<BundleResult> {
   if (file.endsWith('.go')) return (await import('./go-build.ts')).buildGo(file)
+  if (/\.go$/i.test(file)) {
+    const reason = 'Go reads only files that end in a lowercase .go, so rename it'
+    return { kind: 'build-error', error: await createBuildError(undefined, reason, file) }
+  }
   const bundleForNodeApi = (define = {}) =>
     bundleWith(
       file,
@@ -61,6 +65,20 @@ function needsBuiltInModule(bundled: BundleResult): boolean {
   return name !== undefined && builtInModuleNames.includes(name.replace(/^node:/, ''))
 }
 
+const listLetterCases = ([first, ...rest]: string): string[] =>
+  first === undefined
+    ? ['']
+    : listLetterCases(rest.join('')).flatMap((tail) => [first + tail, first.toUpperCase() + tail])
+
+/** esbuild recognizes only lowercase extensions. */
+const loaders = Object.fromEntries(
+  ['js', 'mjs', 'cjs', 'ts', 'mts', 'cts', 'json'].flatMap((extension) =>
+    listLetterCases(extension)
+      .slice(1)
+      .map((variant) => [`.${variant}`, extension.replace(/^[mc]/, '') as Loader]),
+  ),
+)
+
 /** Loads esbuild lazily with `require`, because `import` spends 20 ms scanning it for exports. */
 async function bundleWith(
   file: string,
@@ -85,6 +103,7 @@ async function bundleWith(
       // A real import() would leave the node's realm.
       supported: { 'dynamic-import': false },
       tsconfigRaw: '{}',
+      loader: loaders,
       plugins: [
         typesOnly,
         rejectUrlImports,
