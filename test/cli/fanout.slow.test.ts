@@ -198,6 +198,8 @@ describe('workbench fanout', () => {
     ['--nodes 10 --solve rounds --fanout 2 --rounds 3', 'rounds-given'],
     ['--nodes 10 --target 0.9 --solve nodes', /Allowed choices are fanout, rounds/],
     ['--nodes 9000000 --target 0.9 --rounds 20 --trials 10', 'too-many-nodes'],
+    ['--nodes 1e6 --fanout 3 --max-sends 5 --trials 1e7', 'too-many-trials'],
+    ['--nodes 1000 --trials 1e7', 'too-many-trials'],
   ])('rejects "%s"', async (args, error) => {
     await expectUsageError(`fanout ${args}`, error)
   })

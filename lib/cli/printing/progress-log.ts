@@ -10,7 +10,10 @@ const defaultIntervalSeconds = 5
  * A missed budget's numbers are printed at once, because a learner who is tuning needs nothing else. So is an error.
  * `WORKBENCH_PROGRESS_SECONDS` sets the interval, and 0 turns the lines off.
  */
-export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' | 'now' | 'notify'>) {
+export function createProgressLog(
+  { env, now, notify }: Pick<CliContext, 'env' | 'now' | 'notify'>,
+  activity = 'grading',
+) {
   const seconds = Number(env.WORKBENCH_PROGRESS_SECONDS || Number.NaN)
   const intervalMs = 1000 * (seconds >= 0 ? Math.min(seconds, 3600) : defaultIntervalSeconds)
   let latest = ''
@@ -20,7 +23,7 @@ export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' |
   let hasPrintedFailure = false
   function printStatus(): void {
     hasPrintedStatus = true
-    notify(`Still grading after ${Math.round((now() - startedAt) / 1000)} s. ${latest}`)
+    notify(`Still ${activity} after ${Math.round((now() - startedAt) / 1000)} s. ${latest}`)
   }
   return {
     show({ status, failure }: { status: string; failure?: CheckResult | undefined }): void {

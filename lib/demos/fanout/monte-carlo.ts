@@ -20,9 +20,19 @@ export const minTrials = 100
 const usualCost = 8e6
 const maxCost = 2e8
 
+/** For the runs that --trials asks for, of each setting that is tried. That many messages take minutes. */
+const maxRequestedCost = 2e9
+
+const estimateCost = (setting: Omit<SampledSetting, 'rounds'>): number =>
+  estimateRunCost(setting) + setting.nodes * getLatencyInIntervals(setting)
+
+export function getMaxTrials(setting: Omit<SampledSetting, 'rounds'>): number {
+  return Math.floor(maxRequestedCost / estimateCost(setting))
+}
+
 /** At least 1,000 runs, unless they're costly. Returns 0 if a useful number would take too long. */
 function countTrials(setting: Omit<SampledSetting, 'rounds'>, effort = 1): number {
-  const cost = estimateRunCost(setting) + setting.nodes * getLatencyInIntervals(setting)
+  const cost = estimateCost(setting)
   if (setting.trials !== undefined) return cost > maxCost ? 0 : setting.trials
   const trials = Math.min(effort * 10_000, Math.max(1000, (effort * usualCost) / cost), maxCost / cost)
   return Math.floor(trials / minTrials) * minTrials

@@ -1,6 +1,7 @@
 import { UserError } from '../../../common/user-error.ts'
 import { type FanoutQuery, isTooLargeToSimulate } from '../../../demos/fanout/calculate.ts'
 import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
+import { getMaxTrials } from '../../../demos/fanout/monte-carlo.ts'
 import {
   dependsOnTimers,
   getDeadlineMs,
@@ -41,12 +42,24 @@ export function parseFanoutQuery(options: FanoutOptions): FanoutQuery {
         ? 'This setting sends too many messages to simulate on timers. Use --rounds without --interval or --deadline.'
         : 'This setting sends too many messages to simulate over time. Ask for the final result with --rounds inf, and no --deadline.',
     )
+  const fanout = query.solve === 'fanout' ? estimateFanout(query) : query.fanout
+  const maxTrials = getMaxTrials({ ...query, fanout })
+  if ((query.trials ?? 0) > maxTrials)
+    throw new UserError(
+      'too-many-trials',
+      `--trials must be at most ${maxTrials} for this setting, or it would simulate over 2 billion messages. Use fewer trials or nodes.`,
+    )
   if (query.showsFormulas && dependsOnTimers(query))
     throw new UserError(
       'no-formulas',
       "--formulas can't be used with --interval: the formulas count synchronous rounds.",
     )
   return query
+}
+
+/** About the fanout that a search ends on: it must multiply to the cluster's size within the rounds. */
+function estimateFanout({ nodes, rounds }: FanoutQuery & { solve: 'fanout' }): number {
+  return Math.min(nodes - 1, rounds === 'inf' ? Math.log(nodes) : nodes ** (1 / Math.max(1, rounds)))
 }
 
 function buildQuery(options: FanoutOptions): FanoutQuery {

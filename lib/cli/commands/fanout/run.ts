@@ -1,5 +1,6 @@
 import type { FanoutResults } from '../../../demos/fanout/calculate.ts'
 import { calculateInWorker } from '../../../demos/fanout/calculate-in-worker.ts'
+import { createProgressLog } from '../../printing/progress-log.ts'
 import type { FanoutInvocation } from './command.ts'
 import { fanoutToJson } from './json.ts'
 import { describeAssumedDefaults, parseFanoutQuery } from './query.ts'
@@ -12,7 +13,11 @@ export async function run(invocation: FanoutInvocation): Promise<number> {
   if (equations.length > 0) context.notify(`Evaluated: ${equations.join(', ')}.`)
   const assumptions = describeAssumedDefaults(options, query)
   if (assumptions !== undefined) context.notify(assumptions)
-  const calculation = calculateInWorker(query, context.signal)
+  const progress = createProgressLog(context, 'calculating')
+  progress.show({
+    status: query.trials === undefined ? 'Press Ctrl-C to stop' : 'Fewer --trials would be faster',
+  })
+  const calculation = calculateInWorker(query, context.signal).finally(progress.clear)
   if (options.json) {
     context.printJson(fanoutToJson(await calculation))
   } else {
