@@ -1,7 +1,7 @@
 import { Command, CommanderError, type OptionValues } from 'commander'
 import { UserError } from '../common/user-error.ts'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
-import { commands, devCommands, removedCommands } from './commands.ts'
+import { commands, devCommands } from './commands.ts'
 import { formatExamples, formatOverview } from './help.ts'
 import { addOptions } from './options/add-options.ts'
 import { findCommand, listAliases } from './options/command-names.ts'
@@ -19,7 +19,6 @@ export async function runCommandLine(argv: string[], version: string, context: C
   // A pasted command may still start with the path to Maelstrom.
   if (/(^|[\\/])maelstrom$/.test(argv[0] ?? '') && argv[1] === 'test')
     return runCommandLine(argv.slice(1), version, context)
-  rejectRemovedCommand(argv)
 
   let exitCode = 0
   function register(parent: Command, definition: RunnableCommand): void {
@@ -55,12 +54,6 @@ export async function runCommandLine(argv: string[], version: string, context: C
     // Commander has printed the help, the version or a usage error.
     return error.exitCode === 0 ? 0 : 2
   }
-}
-
-function rejectRemovedCommand(argv: string[]): void {
-  const name = argv.find((word) => word !== '--no-color' && word !== 'help') ?? ''
-  const advice = removedCommands.get(name)
-  if (advice) throw new UserError('removed-command', `\`${name}\` was removed. ${advice}`)
 }
 
 /** In `compute fanout`, the second word is the command. Commander would suggest `compare`, which resembles the first. */

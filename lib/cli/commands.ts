@@ -67,12 +67,6 @@ export const commands = [
   withHandler(completionCommand, () => import('./commands/completion/run.ts')),
 ]
 
-/** What to use instead of each command that an earlier release had. */
-export const removedCommands = new Map([
-  ['explore', 'For a longer search, run `npx workbench fuzz`.'],
-  ['repair', 'To see bugs and their fixes, run `npx workbench mistakes`.'],
-])
-
 export const devCommands = [
   withHandler(devCheckCommand, () => import('./commands/dev-check/run.ts')),
   withHandler(devPowerCommand, () => import('./commands/dev-power/run.ts')),

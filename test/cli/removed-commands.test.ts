@@ -1,31 +1,11 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { findJournalDamage, journalPath } from '../../lib/course/workspace/journal.ts'
 import { statePath } from '../../lib/course/workspace/workspace.ts'
 import { addFiles } from '../course/track/exercises.ts'
 import { runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace } from './workbench.ts'
-
-describe.each([
-  ['explore', 'fuzz'],
-  ['repair', 'mistakes'],
-])('the removed command %s', (name, replacement) => {
-  it.each([name, `${name} 4.1 --nodes 3 --json`, `--no-color ${name} --help`, `help ${name}`])(
-    'names its replacement in one line: %s',
-    async (line) => {
-      const { code, stdout, stderr } = await runWorkbench(line)
-      expect([code, stdout]).toEqual([2, ''])
-      expect(stderr.trimEnd().split('\n')).toEqual([expect.stringContaining(`workbench ${replacement}`)])
-    },
-  )
-
-  it.each([['--help'], ['complete', '--', '']])("isn't offered by %s", async (...args) => {
-    const { stdout } = await runWorkbench(args)
-    expect(stdout).toContain(replacement)
-    expect(stdout).not.toContain(name)
-  })
-})
 
 it('keeps the progress and the files of a learner who used `repair`', async () => {
   const cwd = await createDirWithWorkspace()
