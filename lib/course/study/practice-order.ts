@@ -5,7 +5,7 @@ import type { InterviewQuestion } from './interview.ts'
 export type Rating = {
   id: string
   isKnown: boolean
-  /** From `identifyPoint`. Ratings from before version 1.2 don't have these. */
+  /** From `identifyPoint`. A stored rating may lack them. */
   missedPoints?: readonly string[] | undefined
 }
 

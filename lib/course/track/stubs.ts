@@ -11,8 +11,8 @@ export function readStub({ folder }: Task, language: Language = 'ts'): string {
 }
 
 /**
- * Whether `source` is the task's stub from any release, in any language, however it's formatted. Without a task, any
- * task's stub counts. A comment is an edit, so an untouched stub can be replaced without losing anything.
+ * Whether `source` is the task's current stub or a recorded one, in any language, however it's formatted. Without a
+ * task, any task's stub counts. A comment is an edit, so an untouched stub can be replaced without losing anything.
  */
 export function isUntouchedStub(source: string, task?: Task): boolean {
   const language = detectLanguage(source)
@@ -22,7 +22,7 @@ export function isUntouchedStub(source: string, task?: Task): boolean {
   return allStubs[language].has(normalize(source))
 }
 
-/** Whether `source` is an untouched stub that has changed since its release. */
+/** Whether `source` is an untouched stub that differs from the current one. */
 export function isOutdatedStub(source: string, task: Task): boolean {
   const isCurrent = normalize(source) === normalize(readStub(task, detectLanguage(source)))
   return !isCurrent && isUntouchedStub(source, task)

@@ -84,7 +84,7 @@ function listStubFiles(workspace: Workspace, track: Track, language: Language): 
   ]
 }
 
-/** Whether the task's current program is an untouched stub that has changed since its release. */
+/** Whether the task's current program is an untouched stub that differs from the current stub. */
 export function hasOutdatedStub(workspace: Workspace, task: Task): boolean {
   const path = findProgramFile(workspace, task)
   try {
@@ -143,7 +143,7 @@ function writeDeclarations(workspace: Workspace, name: string, text: string): vo
   writeFileAtomic(workspace, path, text, { durable: false })
 }
 
-/** Updates the type declarations and their guide to this release. Grading doesn't need them, so a failed write is ignored. */
+/** Updates the type declarations and their guide. Grading doesn't need them, so a failed write is ignored. */
 export function tryRefreshTypes(workspace: Workspace): void {
   const source = join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts')
   ignoreUserError(() => refreshTypes(workspace, source))

@@ -52,7 +52,7 @@ export function getTaskProgress(progress: Progress | undefined, task: Pick<Task,
   return progress?.get(task.number) ?? notStarted
 }
 
-/** The journal may be from a version in which the task had more stars. */
+/** The journal may record more stars than the task has, so the count is capped. */
 export function countEarnedStars(progress: Progress | undefined, task: Task): number {
   const { stars } = getTaskProgress(progress, task)
   return stars === 0 ? 0 : Math.min(stars, countTaskStars(task))

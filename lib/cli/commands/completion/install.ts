@@ -74,7 +74,7 @@ function appendOrRollBack(file: string, text: string): void {
   }
 }
 
-/** Part of a function name in every version of the scripts. */
+/** Part of a function name in each script. It identifies an installed script as ours, so don't change it. */
 const marker = '_workbench_npx'
 
 /** Discards errors, so that a deleted script or a conflicting definition doesn't clutter every new shell. */
