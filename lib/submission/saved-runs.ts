@@ -12,8 +12,8 @@ import type { GradeResult } from '../grading/grade/result.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
-import { keepSavedPasses } from './passed-programs.ts'
 import type { SavedFeaturedRun, SavedRun, savedResultSchema } from './saved-run-schemas.ts'
+import { keepSavedPasses } from './upgrade-passes.ts'
 
 /** Has no path, so it stays valid if the workspace moves. */
 type Build = Omit<Bundle, 'file'>

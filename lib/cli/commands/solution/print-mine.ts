@@ -6,6 +6,7 @@ import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { highlightTypeScript } from '../../../render/format/highlight.ts'
 import { loadPassedProgram } from '../../../submission/passed-programs.ts'
 import type { SourceFile } from '../../../submission/program-snapshot.ts'
+import { readSavedPass } from '../../../submission/upgrade-passes.ts'
 import type { CliContext } from '../../process/context.ts'
 
 /** Prints one file of the learner's last passing program: the one at `path`, or else the main file. */
@@ -14,8 +15,10 @@ export function printMine(task: Task, path: string | undefined, context: CliCont
   const workspace = requireWorkspace(context)
   const current = getLanguage(findProgramFile(workspace, task))
   let files: SourceFile[] = []
-  for (const language of new Set([current, ...languages]))
+  for (const language of new Set([current, ...languages])) {
     if (files.length === 0) files = loadPassedProgram(workspace, number, language)
+    if (files.length === 0 && language === 'ts') files = readSavedPass(workspace, number)
+  }
   if (files.length === 0)
     throw new UserError(
       'no-passed-program',
