@@ -1,7 +1,7 @@
 import { existsSync, rmdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { getDefaultPlace, getRecordPaths, readRecordedPlace } from './clone.ts'
-import { getErrorCode } from './disk-error.ts'
+import { getErrorCode, ignoreDiskError } from './disk-error.ts'
 import { ensureFolder, isLink, resolveLinks } from './paths.ts'
 import { writeAtomically } from './user-files.ts'
 
@@ -30,12 +30,10 @@ export function recordPlace(clone: string, place: string): boolean {
   const text = `${dirname(place) === dirname(clone) ? basename(place) : place}\n`
   for (const path of getRecordPaths(clone).toReversed()) {
     if (isRecorded()) break
-    try {
+    ignoreDiskError(() => {
       ensureFolder(dirname(path))
       writeAtomically(path, text)
-    } catch (error) {
-      if (getErrorCode(error) === undefined) throw error
-    }
+    })
   }
   return isRecorded()
 }

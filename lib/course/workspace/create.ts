@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { ignoreUserError, UserError } from '../../common/user-error.ts'
+import { ignoreUserError } from '../../common/user-error.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
 import { allTasks, type Track } from '../track/load.ts'
@@ -8,7 +8,7 @@ import { findPackageRoot } from '../track/root.ts'
 import { isOutdatedStub, readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { findProgramFile } from './current-program.ts'
-import { getErrorCode, withDiskErrors } from './disk-error.ts'
+import { ignoreDiskError, withDiskErrors } from './disk-error.ts'
 import { mayBeTracked } from './git.ts'
 import { listGoModuleFiles } from './go-module.ts'
 import { ensureFolder, findBrokenLink, isLink } from './paths.ts'
@@ -87,12 +87,9 @@ function listStubFiles(workspace: Workspace, track: Track, language: Language): 
 /** Whether the task's current program is an untouched stub that differs from the current stub. */
 export function hasOutdatedStub(workspace: Workspace, task: Task): boolean {
   const path = findProgramFile(workspace, task)
-  try {
-    return lstatSync(path).isFile() && isOutdatedStub(readFileSync(path, 'utf8'), task)
-  } catch (error) {
-    if (getErrorCode(error) === undefined) throw error
-    return false
-  }
+  const isOutdated = (): boolean =>
+    lstatSync(path).isFile() && isOutdatedStub(readFileSync(path, 'utf8'), task)
+  return ignoreDiskError(isOutdated) ?? false
 }
 
 /**
@@ -103,14 +100,12 @@ export function updateStubs(workspace: Workspace, track: Track): string[] {
   const updated: string[] = []
   for (const task of allTasks(track)) {
     const path = findProgramFile(workspace, task)
-    try {
-      if (!hasOutdatedStub(workspace, task) || mayBeTracked(workspace, path)) continue
+    // An old stub still works, so a file that we can't read or replace stays as it is.
+    ignoreDiskError(() => {
+      if (!hasOutdatedStub(workspace, task) || mayBeTracked(workspace, path)) return
       writeFileAtomic(workspace, path, readStub(task, getLanguage(path)), { durable: false })
       updated.push(path)
-    } catch (error) {
-      // An old stub still works, so a file that we can't read or replace stays as it is.
-      if (!(error instanceof UserError) && getErrorCode(error) === undefined) throw error
-    }
+    })
   }
   return updated
 }
@@ -118,11 +113,7 @@ export function updateStubs(workspace: Workspace, track: Track): string[] {
 /** A workspace is also recognized by its type declarations, so a read-only one can do without the marker. */
 function markWorkspace(workspace: Workspace): void {
   const text = `This file marks the parent folder as a Gossip Workbench workspace.\nformat: ${workspaceFormat}\n`
-  try {
-    writeFileSync(markerPath(workspace), text, { flag: 'wx' })
-  } catch (error) {
-    if (getErrorCode(error) === undefined) throw error
-  }
+  ignoreDiskError(() => writeFileSync(markerPath(workspace), text, { flag: 'wx' }))
 }
 
 function refreshTypes(workspace: Workspace, source: string): void {

@@ -10,6 +10,16 @@ export function withDiskErrors<T>(path: string, action: () => T): T {
   }
 }
 
+/** Returns undefined if `action` throws an error with a code: a system error or a UserError. Rethrows all others. */
+export function ignoreDiskError<T>(action: () => T): T | undefined {
+  try {
+    return action()
+  } catch (error) {
+    if (getErrorCode(error) === undefined) throw error
+    return undefined
+  }
+}
+
 export function readIfExists(path: string): Buffer | undefined {
   try {
     return readFileSync(path)

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
+import { ignoreDiskError } from './disk-error.ts'
 
 /** Explains what to pass instead of a folder that isn't a single Go program. */
 export function describeFolder(folder: string): string {
@@ -24,13 +25,9 @@ export function describeFolder(folder: string): string {
 
 /** The Go files in `folder` that declare `func main`. */
 export function findGoMainFiles(folder: string): string[] {
-  try {
-    return listPaths(folder)
-      .filter((file) => file.endsWith('.go') && !file.endsWith('_test.go'))
-      .filter((file) => /^func main\(\)/m.test(readFileSync(file, 'utf8')))
-  } catch {
-    return []
-  }
+  const sources = listPaths(folder).filter((file) => file.endsWith('.go') && !file.endsWith('_test.go'))
+  const hasMain = (file: string): boolean => /^func main\(\)/m.test(readFileSync(file, 'utf8'))
+  return ignoreDiskError(() => sources.filter(hasMain)) ?? []
 }
 
 /** Returns a placeholder unless the project has exactly one binary. */
@@ -46,9 +43,5 @@ function findCargoBinaryName(folder: string, manifest: string): string {
 }
 
 function listPaths(folder: string): string[] {
-  try {
-    return readdirSync(folder).map((name) => join(folder, name))
-  } catch {
-    return []
-  }
+  return ignoreDiskError(() => readdirSync(folder).map((name) => join(folder, name))) ?? []
 }

@@ -1,8 +1,9 @@
 // Other tools also create folders named `.workbench`, so that name alone doesn't make a workspace.
+// Every command looks for a workspace, so an unreadable file in a parent folder must not stop it.
 import { readdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { getErrorCode, readIfExists } from './disk-error.ts'
+import { ignoreDiskError, readIfExists } from './disk-error.ts'
 import { resolveLinks } from './paths.ts'
 import { statePath } from './workspace.ts'
 
@@ -15,26 +16,22 @@ const expectedStateEntry =
 /** Whether an unmarked `folder` is the home folder, or has another tool's files in its `.workbench/`. */
 export function hasOtherOwner(folder: string): boolean {
   return (
-    tryCheck(() => resolveLinks(folder) === resolveLinks(homedir())) ||
-    tryCheck(() => readdirSync(statePath({ folder })).some((name) => !expectedStateEntry.test(name)))
+    resolveLinks(folder) === ignoreDiskError(() => resolveLinks(homedir())) ||
+    listStateEntries(folder).some((name) => !expectedStateEntry.test(name))
   )
 }
 
 /** Whether an unrecognized `folder` may become a workspace. Even a familiar name like `runs` may be another tool's. */
 export function isUnclaimed(folder: string): boolean {
-  return !hasOtherOwner(folder) && !tryCheck(() => readdirSync(statePath({ folder })).length > 0)
+  return !hasOtherOwner(folder) && listStateEntries(folder).length === 0
 }
 
 export function hasOurTsconfig(folder: string): boolean {
-  return tryCheck(() => readIfExists(join(folder, 'tsconfig.json'))?.includes(`"./${typesFile}"`) === true)
+  return (
+    ignoreDiskError(() => readIfExists(join(folder, 'tsconfig.json')))?.includes(`"./${typesFile}"`) === true
+  )
 }
 
-/** Every command looks for a workspace, so an unreadable file in a parent folder must not stop it. */
-export function tryCheck(check: () => boolean): boolean {
-  try {
-    return check()
-  } catch (error) {
-    if (getErrorCode(error) !== undefined) return false
-    throw error
-  }
+function listStateEntries(folder: string): string[] {
+  return ignoreDiskError(() => readdirSync(statePath({ folder }))) ?? []
 }

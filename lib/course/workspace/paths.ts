@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, mkdirSync, realpathSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { getErrorCode } from './disk-error.ts'
+import { getErrorCode, ignoreDiskError } from './disk-error.ts'
 
 /** Returns an absolute path followed by each of its parents, nearest first. */
 export function listAncestors(path: string): string[] {
@@ -14,28 +14,16 @@ export function isInside(path: string, folder: string): boolean {
 
 /** Follows symbolic links. A missing or inaccessible path is returned unchanged. */
 export function resolveLinks(path: string): string {
-  try {
-    return realpathSync(path)
-  } catch {
-    return path
-  }
+  return ignoreDiskError(() => realpathSync(path)) ?? path
 }
 
+/** An inaccessible path counts as missing. */
 export function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory()
-  } catch {
-    // Treat an inaccessible path as missing.
-    return false
-  }
+  return ignoreDiskError(() => statSync(path).isDirectory()) ?? false
 }
 
 export function isLink(path: string): boolean {
-  try {
-    return lstatSync(path).isSymbolicLink()
-  } catch {
-    return false
-  }
+  return ignoreDiskError(() => lstatSync(path).isSymbolicLink()) ?? false
 }
 
 /** Returns `path` or one of its parents, if that is a symbolic link whose target is missing. */

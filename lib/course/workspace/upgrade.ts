@@ -1,9 +1,9 @@
 import { existsSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { readIfExists } from './disk-error.ts'
+import { ignoreDiskError, readIfExists } from './disk-error.ts'
 import { journalPath, readLog } from './journal.ts'
-import { hasOtherOwner, hasOurTsconfig, tryCheck, typesFile } from './ownership.ts'
+import { hasOtherOwner, hasOurTsconfig, typesFile } from './ownership.ts'
 import { createNewerFormatError } from './upgrade-journal.ts'
 import { defaultWorkspaceName, markerPath, type Workspace, workspaceFormat } from './workspace.ts'
 
@@ -30,11 +30,9 @@ export function upgradeWorkspace(folder: string): Workspace | undefined {
 }
 
 function hasAttempts(workspace: Workspace): boolean {
-  return tryCheck(
-    () =>
-      statSync(journalPath(workspace)).isFile() &&
-      [...readLog(journalPath(workspace)).values()].some(({ kind }) => kind === 'attempt'),
-  )
+  const path = journalPath(workspace)
+  const entries = ignoreDiskError(() => (statSync(path).isFile() ? [...readLog(path).values()] : [])) ?? []
+  return entries.some(({ kind }) => kind === 'attempt')
 }
 
 export function describeSharedWorkspace({ folder }: Workspace): string {

@@ -3,6 +3,7 @@ import { ignoreUserError } from '../../common/user-error.ts'
 import { getLanguage } from '../track/languages.ts'
 import type { Task } from '../track/task.ts'
 import { findProgramFile, isTaskStarted, listProgramFiles } from './current-program.ts'
+import { ignoreDiskError } from './disk-error.ts'
 import { journalPath } from './journal.ts'
 import { listProgramSources } from './program-sources.ts'
 import type { Workspace } from './workspace.ts'
@@ -82,12 +83,8 @@ function pollFiles(
 
 /** Empty unless `path` is a file. `ctimeMs` catches permission changes, and tools that preserve `mtimeMs`. */
 function getFingerprint(path: string): string {
-  try {
-    const stats = statSync(path, { throwIfNoEntry: false })
-    return stats?.isFile() ? `${path} ${stats.mtimeMs} ${stats.ctimeMs} ${stats.size}\n` : ''
-  } catch {
-    return ''
-  }
+  const stats = ignoreDiskError(() => statSync(path, { throwIfNoEntry: false }))
+  return stats?.isFile() ? `${path} ${stats.mtimeMs} ${stats.ctimeMs} ${stats.size}\n` : ''
 }
 
 /**

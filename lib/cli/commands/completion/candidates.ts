@@ -4,6 +4,7 @@ import { loadConcepts } from '../../../course/study/concepts.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { readDesigns } from '../../../course/track/solutions.ts'
+import { ignoreDiskError } from '../../../course/workspace/disk-error.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { cachePath } from '../../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../../demos/compare/load.ts'
@@ -151,25 +152,18 @@ async function listTaskChallenges(args: string[]): Promise<string[]> {
 function listSavedRuns(cwd: string): Candidate[] {
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) return []
-  try {
-    const names = readdirSync(cachePath(workspace, 'runs')).map((name) => name.replace(/\.json$/, ''))
-    return names.filter(parseRunId).map((value) => ({ value, description: 'saved run' }))
-  } catch {
-    // The folder doesn't exist until a task is graded.
-    return []
-  }
+  // The folder doesn't exist until a task is graded.
+  const files = ignoreDiskError(() => readdirSync(cachePath(workspace, 'runs'))) ?? []
+  const names = files.map((name) => name.replace(/\.json$/, ''))
+  return names.filter(parseRunId).map((value) => ({ value, description: 'saved run' }))
 }
 
 /** Searches the folder that has been typed so far. */
 function listPlanFiles(current: string, cwd: string): Candidate[] {
   const folder = current.slice(0, current.lastIndexOf('/') + 1)
-  try {
-    return readdirSync(resolve(cwd, folder))
-      .filter((name) => /^\P{Cc}+\.plan\.json$/u.test(name))
-      .map((name) => ({ value: folder + name, description: 'plan file' }))
-  } catch {
-    return []
-  }
+  return (ignoreDiskError(() => readdirSync(resolve(cwd, folder))) ?? [])
+    .filter((name) => /^\P{Cc}+\.plan\.json$/u.test(name))
+    .map((name) => ({ value: folder + name, description: 'plan file' }))
 }
 
 /** Tells the shell to use its own file name completion. */
