@@ -4,7 +4,7 @@ import { solveInfectAndDie } from './exact/infect-and-die.ts'
 import { createConstantReach, solveInfectForever } from './exact/infect-forever.ts'
 import type { SendLimit } from './exact/send-limit.ts'
 import { solveHybridExtinction } from './hybrid/extinction.ts'
-import { estimateRounds, solveHybridRounds } from './hybrid/rounds.ts'
+import { solveHybridRounds } from './hybrid/rounds.ts'
 
 /** forever: an informed node sends in every round. once: it sends only in the round after it's informed. */
 export type InfectionModel = 'forever' | 'once'
@@ -34,42 +34,26 @@ export function solveDelivery(setting: GossipSetting): {
   method: 'exact' | 'hybrid'
   delivery: DeliveryStats
 } {
-  const { model, rounds } = setting
-  const delivery = computeDelivery(setting, model, rounds, 'exact')
+  const delivery = computeDelivery(setting, 'exact')
   if (delivery !== undefined) return { method: 'exact', delivery }
-  return { method: 'hybrid', delivery: computeDelivery(setting, model, rounds, 'hybrid') }
+  return { method: 'hybrid', delivery: computeDelivery(setting, 'hybrid') }
 }
 
 /**
  * Computes how far a message spreads. The exact method returns undefined if it exceeds its budget. Throws a RangeError
  * if both sends and rounds are limited, which has no solver, or if the nodes would never stop.
  */
-export function computeDelivery(
-  params: GossipParams & SendLimit,
-  model: InfectionModel,
-  rounds: RoundLimit,
-  method: 'hybrid' | 'estimate',
-): DeliveryStats
-export function computeDelivery(
-  params: GossipParams & SendLimit,
-  model: InfectionModel,
-  rounds: RoundLimit,
-  method: SolverMethod,
-): DeliveryStats | undefined
-export function computeDelivery(
-  params: GossipParams & SendLimit,
-  model: InfectionModel,
-  rounds: RoundLimit,
-  method: SolverMethod,
-): DeliveryStats | undefined {
-  const solved = solveByRound(params, model, rounds, method)
+export function computeDelivery(setting: GossipSetting, method: 'hybrid' | 'estimate'): DeliveryStats
+export function computeDelivery(setting: GossipSetting, method: SolverMethod): DeliveryStats | undefined
+export function computeDelivery(setting: GossipSetting, method: SolverMethod): DeliveryStats | undefined {
+  const solved = solveByRound(setting, method)
   if (solved === undefined) return undefined
-  const byRound = isDeliveryCertain(params) ? solved : solved.map(keepMissPossible)
-  const sends = params.fanout === 0 ? 0 : (params.maxSends ?? params.fanout)
+  const byRound = isDeliveryCertain(setting) ? solved : solved.map(keepMissPossible)
+  const sends = setting.fanout === 0 ? 0 : (setting.maxSends ?? setting.fanout)
   return {
     reach: byRound.at(-1) as ReachStats,
     byRound,
-    messages: sends * countSenders(byRound, countLiveNodes(params), model, rounds),
+    messages: sends * countSenders(setting, byRound),
   }
 }
 
@@ -87,33 +71,28 @@ function keepMissPossible({ pAll, pMiss, missed }: ReachStats): ReachStats {
   }
 }
 
-function solveByRound(
-  params: GossipParams & SendLimit,
-  model: InfectionModel,
-  rounds: RoundLimit,
-  method: SolverMethod,
-): ReachStats[] | undefined {
-  const alive = countLiveNodes(params)
-  if (method === 'exact' && alive > maxExactNodes && !reachesAllInOneRound(params)) return undefined
+function solveByRound(setting: GossipSetting, method: SolverMethod): ReachStats[] | undefined {
+  const { model, rounds } = setting
+  const alive = countLiveNodes(setting)
+  if (method === 'exact' && alive > maxExactNodes && !reachesAllInOneRound(setting)) return undefined
   if (rounds === 'inf') {
-    if (model === 'forever' && params.maxSends === undefined)
+    if (model === 'forever' && setting.maxSends === undefined)
       throw new RangeError('The "forever" model requires a round limit or a send limit.')
     const initial = createConstantReach(alive, 0)
-    if (reachesAllInOneRound(params)) return [...initial, { pAll: 1, pMiss: 0, missed: 0 }]
+    if (reachesAllInOneRound(setting)) return [...initial, { pAll: 1, pMiss: 0, missed: 0 }]
     const end =
-      method === 'exact' ? solveToExtinction(params, maxMultiplications) : solveHybridExtinction(params)
+      method === 'exact' ? solveToExtinction(setting, maxMultiplications) : solveHybridExtinction(setting)
     return end && [...initial, end]
   }
-  if (params.maxSends !== undefined) throw new RangeError('A send limit requires unlimited rounds.')
-  if (reachesAllInOneRound(params)) {
+  if (setting.maxSends !== undefined) throw new RangeError('A send limit requires unlimited rounds.')
+  if (reachesAllInOneRound(setting)) {
     return createConstantReach(alive, rounds).map((reach, round) =>
       round === 0 ? reach : { pAll: 1, pMiss: 0, missed: 0 },
     )
   }
   const senders = model === 'forever' ? 'all' : 'fresh'
-  if (method === 'estimate') return estimateRounds(params, rounds, senders)
-  if (method === 'hybrid') return solveHybridRounds(params, rounds, senders)
-  return (model === 'forever' ? solveInfectForever : solveInfectAndDie)(params, rounds, maxMultiplications)
+  if (method !== 'exact') return solveHybridRounds(setting, rounds, senders, method)
+  return (model === 'forever' ? solveInfectForever : solveInfectAndDie)(setting, rounds, maxMultiplications)
 }
 
 function reachesAllInOneRound({ nodes, fanout, loss, maxSends = fanout }: GossipParams & SendLimit): boolean {
@@ -121,12 +100,9 @@ function reachesAllInOneRound({ nodes, fanout, loss, maxSends = fanout }: Gossip
 }
 
 /** The expected number of senders, summed over all rounds. */
-function countSenders(
-  byRound: ReachStats[],
-  alive: number,
-  model: InfectionModel,
-  rounds: RoundLimit,
-): number {
+function countSenders(setting: GossipSetting, byRound: ReachStats[]): number {
+  const { model, rounds } = setting
+  const alive = countLiveNodes(setting)
   const informed = byRound.map(({ missed }) => alive - missed)
   if (rounds === 'inf') return informed.at(-1) ?? 0
   const before = informed.slice(0, -1)

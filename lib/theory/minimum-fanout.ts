@@ -75,10 +75,9 @@ function findGuaranteedFanout(goal: ReachGoal): SearchResult {
 function memoizeSolver(goal: ReachGoal, method: 'hybrid' | 'estimate'): (fanout: number) => DeliveryStats
 function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) => DeliveryStats | undefined
 function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) => DeliveryStats | undefined {
-  const { model, rounds } = goal
   const cache = new Map<number, DeliveryStats | undefined>()
   return (fanout) => {
-    if (!cache.has(fanout)) cache.set(fanout, computeDelivery({ ...goal, fanout }, model, rounds, method))
+    if (!cache.has(fanout)) cache.set(fanout, computeDelivery({ ...goal, fanout }, method))
     return cache.get(fanout)
   }
 }

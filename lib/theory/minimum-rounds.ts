@@ -15,13 +15,13 @@ export function findMinRounds(
   goal: Omit<ReachGoal, 'rounds'> & { fanout: number },
   maxRounds = 4096,
 ): MinRoundsResult {
-  const { model, target } = goal
+  const { target } = goal
   const solve = (rounds: number) => solveDelivery({ ...goal, rounds })
   if (goal.fanout === 0 || goal.loss === 1 || !meetsTargetEventually(goal)) {
     const solution = solve(fallbackRounds)
     return { minRounds: meetsTarget(solution.delivery.reach, target) ? 0 : null, ...solution }
   }
-  const estimate = computeDelivery(goal, model, maxRounds, 'estimate')
+  const estimate = computeDelivery({ ...goal, rounds: maxRounds }, 'estimate')
   const guess = estimate.byRound.findIndex((reach) => meetsTarget(reach, target))
   for (let rounds = guess < 0 ? maxRounds : guess + 1; ; rounds = Math.min(maxRounds, 2 * rounds)) {
     const solution = solve(rounds)

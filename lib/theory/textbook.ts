@@ -1,4 +1,4 @@
-import type { InfectionModel, RoundLimit } from './delivery.ts'
+import type { GossipSetting, RoundLimit } from './delivery.ts'
 import { fillBinomialPmf } from './exact/binomial.ts'
 import { countLiveNodes, type GossipParams } from './exact/gossip-params.ts'
 import { computeEscapeProbabilities } from './hybrid/escape.ts'
@@ -20,18 +20,15 @@ export function computeIndependentMiss({ nodes, fanout }: GossipParams, rounds: 
 }
 
 /** Evaluates the approximations that apply to the given model. */
-export function computeTextbookEstimates(
-  params: GossipParams,
-  model: InfectionModel,
-  rounds: RoundLimit,
-): TextbookEstimate[] {
-  if (countLiveNodes(params) === 1 || params.fanout === 0) return []
-  if (rounds === 'inf') return [estimateRandomGraph(params), estimateIsolatedNodes(params)]
+export function computeTextbookEstimates(setting: GossipSetting): TextbookEstimate[] {
+  const { model, rounds } = setting
+  if (countLiveNodes(setting) === 1 || setting.fanout === 0) return []
+  if (rounds === 'inf') return [estimateRandomGraph(setting), estimateIsolatedNodes(setting)]
   if (model === 'once') return []
   return [
-    ...estimateBinomialChain(params, rounds),
-    estimateLogistic(params, rounds),
-    estimateMeanField(params, rounds),
+    ...estimateBinomialChain(setting, rounds),
+    estimateLogistic(setting, rounds),
+    estimateMeanField(setting, rounds),
   ]
 }
 

@@ -52,8 +52,11 @@ describe('the exact solvers', () => {
   })
 
   it('run forward-once gossip to extinction', () => {
-    expect(solveToExtinction({ ...noFaults, nodes: 5, fanout: 2 }).pAll).toBeCloseTo(3 / 4, 14)
-    expect(solveToExtinction({ ...noFaults, nodes: 1000, fanout: 8 }).pAll).toBeCloseTo(0.722536765463811, 12)
+    expect(solveExact({ ...noFaults, nodes: 5, fanout: 2 }, 'inf', 'once').pAll).toBeCloseTo(3 / 4, 14)
+    expect(solveExact({ ...noFaults, nodes: 1000, fanout: 8 }, 'inf', 'once').pAll).toBeCloseTo(
+      0.722536765463811,
+      12,
+    )
   })
 
   it('agree whether they step by round or by sender', () => {
@@ -62,7 +65,7 @@ describe('the exact solvers', () => {
       { nodes: 30, fanout: 4, loss: 0.1, crashed: 0 },
     ]) {
       const rounds = solveInfectAndDie(params, params.nodes, Number.POSITIVE_INFINITY)?.at(-1)
-      const end = solveToExtinction(params)
+      const end = solveExact(params, 'inf', 'once')
       expect(rounds?.pMiss).toBeCloseTo(end.pMiss, 13)
       expect(rounds?.missed).toBeCloseTo(end.missed, 12)
     }
@@ -81,7 +84,7 @@ describe('the exact solvers', () => {
 
   it('handle a single live node, zero fanout and total loss', () => {
     expect(solveForever({ ...noFaults, nodes: 1, fanout: 0 }, 2)).toEqual({ pAll: 1, pMiss: 0, missed: 0 })
-    expect(solveToExtinction({ nodes: 4, fanout: 3, loss: 0, crashed: 3 }).pAll).toBe(1)
+    expect(solveExact({ nodes: 4, fanout: 3, loss: 0, crashed: 3 }, 'inf', 'once').pAll).toBe(1)
     expect(solveForever({ ...noFaults, nodes: 4, fanout: 0 }, 2).pMiss).toBe(1)
     expect(solveForever({ nodes: 4, fanout: 2, loss: 1, crashed: 0 }, 3).pMiss).toBe(1)
   })

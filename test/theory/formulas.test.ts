@@ -51,39 +51,50 @@ describe('computeExpectedRounds', () => {
 describe('textbook estimates', () => {
   it('match known values for 5 nodes, fanout 2 and 3 rounds', () => {
     const params = { ...noFaults, nodes: 5, fanout: 2 }
-    const [binomialChain] = computeTextbookEstimates(params, 'forever', 3)
+    const [binomialChain] = computeTextbookEstimates({ ...params, model: 'forever', rounds: 3 })
     expect(binomialChain?.pAll).toBeCloseTo(0.95627, 5)
     expect(1 - computeIndependentMiss(params, 3)).toBeCloseTo(1 - (1 - 2 / 4) ** 3, 14)
   })
 
   it('match known values for 100 nodes and fanout 3', () => {
     const params = { ...noFaults, nodes: 100, fanout: 3 }
-    const [binomialChain] = computeTextbookEstimates(params, 'forever', 6)
-    const [, logistic] = computeTextbookEstimates(params, 'forever', 2)
+    const [binomialChain] = computeTextbookEstimates({ ...params, model: 'forever', rounds: 6 })
+    const [, logistic] = computeTextbookEstimates({ ...params, model: 'forever', rounds: 2 })
     expect(binomialChain?.pAll).toBeCloseTo(0.8906, 4)
     expect(logistic?.pAll).toBeCloseTo(0.801, 3)
   })
 
   it('match hand calculations for 3 nodes and fanout 1', () => {
     const params = { ...noFaults, nodes: 3, fanout: 1 }
-    const [graph, isolated] = computeTextbookEstimates(params, 'once', 'inf')
+    const [graph, isolated] = computeTextbookEstimates({ ...params, model: 'once', rounds: 'inf' })
     expect(graph?.pAll).toBeCloseTo(Math.exp(-3 / Math.E), 12)
     expect(isolated?.pAll).toBeCloseTo(Math.exp(-3 / 4), 12)
     // In the mean field, each sender halves the uninformed nodes: 2, then 1, then 1/4.
-    expect(computeTextbookEstimates(params, 'forever', 2).at(-1)?.pAll).toBeCloseTo(Math.exp(-1 / 4), 12)
+    expect(computeTextbookEstimates({ ...params, model: 'forever', rounds: 2 }).at(-1)?.pAll).toBeCloseTo(
+      Math.exp(-1 / 4),
+      12,
+    )
     // A crash leaves one uninformed node, which the first round halves.
-    const withCrash = computeTextbookEstimates({ ...params, crashed: 1 }, 'forever', 1)
+    const withCrash = computeTextbookEstimates({ ...params, crashed: 1, model: 'forever', rounds: 1 })
     expect(withCrash.at(-1)?.pAll).toBeCloseTo(Math.exp(-1 / 2), 12)
   })
 
   it('approximate forward-once gossip well at a high fanout', () => {
-    const [graph, isolated] = computeTextbookEstimates({ ...noFaults, nodes: 100, fanout: 7 }, 'once', 'inf')
+    const [graph, isolated] = computeTextbookEstimates({
+      ...noFaults,
+      nodes: 100,
+      fanout: 7,
+      model: 'once',
+      rounds: 'inf',
+    })
     expect(Math.abs((isolated?.pAll ?? 0) - 0.9325464499551884)).toBeLessThan(0.003)
     expect(Math.abs((graph?.pAll ?? 0) - 0.9325464499551884)).toBeLessThan(0.04)
   })
 
   it("don't apply to a single node", () => {
-    expect(computeTextbookEstimates({ ...noFaults, nodes: 1, fanout: 0 }, 'forever', 3)).toEqual([])
+    expect(
+      computeTextbookEstimates({ ...noFaults, nodes: 1, fanout: 0, model: 'forever', rounds: 3 }),
+    ).toEqual([])
     expect(computeIndependentMiss({ ...noFaults, nodes: 1, fanout: 0 }, 3)).toBe(0)
   })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { solveToExtinction } from '../../lib/theory/exact/extinction.ts'
 import { computeReachDistribution } from '../../lib/theory/forward-once.ts'
+import { solveExact } from './solve-exact.ts'
 
 /** Computes the reach distribution by brute force, enumerating every sender's choice of peers. */
 function enumerateReach(nodes: number, fanout: number, excludesSource: boolean): number[] {
@@ -82,7 +82,7 @@ describe('computeReachDistribution', () => {
     [100, 4],
   ])('matches solveToExtinction for %i nodes and fanout %i', (n, k) => {
     const reach = computeReachDistribution({ nodes: n, fanout: k, excludesSource: false })
-    const expected = solveToExtinction({ nodes: n, fanout: k, loss: 0, crashed: 0 })
+    const expected = solveExact({ nodes: n, fanout: k, loss: 0, crashed: 0 }, 'inf', 'once')
     expect(reach[n]).toBeCloseTo(expected.pAll, 12)
     expect(n - mean(reach)).toBeCloseTo(expected.missed, 10)
   })

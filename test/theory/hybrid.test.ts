@@ -21,7 +21,7 @@ const cases: [InfectionModel, RoundLimit, GossipParams][] = [
 describe('the hybrid solver', () => {
   it.each(cases)('stays within its error bounds: %s, %s rounds, %o', (model, rounds, params) => {
     const exact = solveExact(params, rounds, model)
-    const { reach } = computeDelivery(params, model, rounds, 'hybrid')
+    const { reach } = computeDelivery({ ...params, model, rounds }, 'hybrid')
     const bounds = getErrorBounds(params, 'hybrid', 12)
     if (bounds === undefined) throw new Error('Expected error bounds')
     expect(Math.abs(reach.pAll - exact.pAll)).toBeLessThan(bounds.pAll)
@@ -32,7 +32,7 @@ describe('the hybrid solver', () => {
 
   it('keeps tiny probabilities precise with a million nodes', () => {
     const params = { nodes: 1_000_000, fanout: 8, loss: 0, crashed: 0 }
-    const { reach } = computeDelivery(params, 'forever', 12, 'hybrid')
+    const { reach } = computeDelivery({ ...params, model: 'forever', rounds: 12 }, 'hybrid')
     expect(reach.pMiss).toBeGreaterThan(0)
     // Missing two nodes is so unlikely that pMiss ≈ missed.
     expect(reach.pMiss / reach.missed).toBeCloseTo(1, 6)
@@ -40,7 +40,7 @@ describe('the hybrid solver', () => {
 
   it('misses one node if the only sender skips one peer', () => {
     const params = { nodes: 1e9, fanout: 1e9 - 2, loss: 0, crashed: 0 }
-    const { reach } = computeDelivery(params, 'forever', 1, 'hybrid')
+    const { reach } = computeDelivery({ ...params, model: 'forever', rounds: 1 }, 'hybrid')
     expect([reach.pMiss, reach.missed]).toEqual([expect.closeTo(1, 5), expect.closeTo(1, 5)])
   })
 
@@ -57,8 +57,10 @@ describe('the expected message count', () => {
   it('is the fanout times the number of senders in all rounds', () => {
     const params = { nodes: 4, fanout: 2, loss: 0, crashed: 0 }
     // The source sends 2 in round 1. In round 2, three nodes ("forever") or two ("once") send 2 each.
-    expect(computeDelivery(params, 'forever', 2, 'exact')?.messages).toBeCloseTo(8, 12)
-    expect(computeDelivery(params, 'once', 2, 'exact')?.messages).toBeCloseTo(6, 12)
-    expect(computeDelivery({ ...params, fanout: 3 }, 'once', 'inf', 'exact')?.messages).toBeCloseTo(12, 12)
+    expect(computeDelivery({ ...params, model: 'forever', rounds: 2 }, 'exact')?.messages).toBeCloseTo(8, 12)
+    expect(computeDelivery({ ...params, model: 'once', rounds: 2 }, 'exact')?.messages).toBeCloseTo(6, 12)
+    expect(
+      computeDelivery({ ...params, fanout: 3, model: 'once', rounds: 'inf' }, 'exact')?.messages,
+    ).toBeCloseTo(12, 12)
   })
 })

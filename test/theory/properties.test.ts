@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { solveToExtinction } from '../../lib/theory/exact/extinction.ts'
 import type { GossipParams } from '../../lib/theory/exact/gossip-params.ts'
 import { enumerate } from './enumeration.ts'
 import { solveExact } from './solve-exact.ts'
@@ -69,7 +68,10 @@ describe('pAll', () => {
 
   it('reaches its final value within one round per node for "once"', () => {
     assertProperty((params) => {
-      expect(solveToExtinction(params).pAll).toBeCloseTo(solveExact(params, params.nodes, 'once').pAll, 11)
+      expect(solveExact(params, 'inf', 'once').pAll).toBeCloseTo(
+        solveExact(params, params.nodes, 'once').pAll,
+        11,
+      )
     }, 60)
   })
 })

@@ -6,7 +6,7 @@ import { solveInfectForever } from '../../lib/theory/exact/infect-forever.ts'
 
 /** Returns the final reach from the model's exact solver, with an unlimited budget. */
 export function solveExact(params: GossipParams, rounds: RoundLimit, model: InfectionModel): ReachStats {
-  if (rounds === 'inf') return solveToExtinction(params)
+  if (rounds === 'inf') return solveToExtinction(params, Infinity) as ReachStats
   const solve = model === 'forever' ? solveInfectForever : solveInfectAndDie
   return solve(params, rounds, Infinity)?.at(-1) as ReachStats
 }

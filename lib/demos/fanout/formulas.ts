@@ -20,7 +20,7 @@ const strategies = [
 
 export function compareFormulas(setting: GossipSetting): FormulaComparison {
   const { model, rounds, nodes, fanout } = setting
-  const estimates = computeTextbookEstimates(setting, model, rounds)
+  const estimates = computeTextbookEstimates(setting)
   if (model === 'once' || rounds === 'inf' || nodes > maxSamplingNodes || fanout < 2)
     return { estimates, strategies: [] }
   return {

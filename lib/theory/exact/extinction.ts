@@ -12,12 +12,7 @@ import { summarizeReach, UninformedDistribution } from './uninformed-distributio
  * The order of senders doesn't affect the result, so we apply them one at a time and track only w, the number of
  * uninformed live nodes. The epidemic ends when all `alive` − w informed nodes have sent.
  */
-export function solveToExtinction(params: GossipParams & SendLimit): ReachStats
-export function solveToExtinction(params: GossipParams & SendLimit, budget: number): ReachStats | undefined
-export function solveToExtinction(
-  params: GossipParams & SendLimit,
-  budget = Number.POSITIVE_INFINITY,
-): ReachStats | undefined {
+export function solveToExtinction(params: GossipParams & SendLimit, budget: number): ReachStats | undefined {
   const alive = countLiveNodes(params)
   if (alive === 1 || params.fanout === 0) return createConstantReach(alive, 0)[0]
   if (estimateMatrixCost(params, alive - 1) > budget) return undefined

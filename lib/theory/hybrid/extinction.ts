@@ -7,7 +7,7 @@ import { computeEscapeProbabilities, type EscapeProbabilities } from './escape.t
 import { getExactPhaseLimit } from './exact-phase.ts'
 import { MomentAccumulator } from './moment-accumulator.ts'
 import { estimateReach, type StateMoments } from './moments.ts'
-import { createInitialMoments } from './rounds.ts'
+import { createInitialMoments, sumReach } from './rounds.ts'
 
 const pruneThreshold = 1e-30
 
@@ -29,14 +29,11 @@ export function solveHybridExtinction(params: GossipParams & SendLimit): ReachSt
     logSingle: sum(batches.map(({ logSingle }) => logSingle)),
     logPairRatio: sum(batches.map(({ logPairRatio }) => logPairRatio)),
   }
-  return buckets.reduce((total, bucket) => {
-    const { pAll, pMiss } = estimateReach(applySenders(alive - 1 - sent, bucket, escapeProbabilities))
-    return {
-      pAll: total.pAll + pAll,
-      pMiss: total.pMiss + pMiss,
-      missed: total.missed + bucket.probability * solveFinalMissed(alive - sent, bucket, escapeProbabilities),
-    }
-  }, ended)
+  const surviving = buckets.map((bucket) => ({
+    ...estimateReach(applySenders(alive - 1 - sent, bucket, escapeProbabilities)),
+    missed: bucket.probability * solveFinalMissed(alive - sent, bucket, escapeProbabilities),
+  }))
+  return sumReach([ended, ...surviving])
 }
 
 /** Applies the first `sent` senders. Returns the reach of the extinct states and the moments of the surviving ones. */

@@ -13,22 +13,15 @@ export type SenderPolicy = 'all' | 'fresh'
 /**
  * Approximates the reach after 0, 1, …, `rounds` rounds in a large cluster. Early randomness compounds, so states
  * with few informed nodes are tracked exactly. Later states are tracked by mean and variance.
+ * The "estimate" method skips the exact phase, which is much faster but less accurate.
  */
-export function solveHybridRounds(params: GossipParams, rounds: number, senders: SenderPolicy): ReachStats[] {
-  return solveRounds(createExactPhase(params, rounds, senders), params, rounds, senders)
-}
-
-/** Skips the exact phase, which is much faster but less accurate. */
-export function estimateRounds(params: GossipParams, rounds: number, senders: SenderPolicy): ReachStats[] {
-  return solveRounds(undefined, params, rounds, senders)
-}
-
-function solveRounds(
-  exactPhase: ExactPhase | undefined,
+export function solveHybridRounds(
   params: GossipParams,
   rounds: number,
   senders: SenderPolicy,
+  method: 'hybrid' | 'estimate',
 ): ReachStats[] {
+  const exactPhase = method === 'hybrid' ? createExactPhase(params, rounds, senders) : undefined
   const alive = countLiveNodes(params)
   if (alive === 1 || params.fanout === 0) return createConstantReach(alive, rounds)
   const escapeProbabilities = computeEscapeProbabilities(params)
@@ -66,7 +59,7 @@ export function createInitialMoments(alive: number): StateMoments {
   }
 }
 
-function sumReach(parts: ReachStats[]): ReachStats {
+export function sumReach(parts: ReachStats[]): ReachStats {
   return parts.reduce((total, { pAll, pMiss, missed }) => ({
     pAll: total.pAll + pAll,
     pMiss: total.pMiss + pMiss,

@@ -73,7 +73,7 @@ describe('a send limit', () => {
   it('stays within the error bounds of the hybrid solver', () => {
     const params = { nodes: 2000, fanout: 3, maxSends: 11, loss: 0.1, crashed: 100 }
     const exact = calculate(params)
-    const { reach } = computeDelivery(params, 'forever', 'inf', 'hybrid')
+    const { reach } = computeDelivery({ ...params, model: 'forever', rounds: 'inf' }, 'hybrid')
     expect(exact.method).toBe('exact')
     expect(Math.abs(reach.pAll - exact.reach.pAll)).toBeLessThan(5 / 2000)
     expect(Math.abs(reach.pMiss / exact.reach.pMiss - 1)).toBeLessThan(15 / 2000)

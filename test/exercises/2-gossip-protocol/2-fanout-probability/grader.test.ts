@@ -58,8 +58,8 @@ describe('the find_fanout requests', () => {
   const missAt = ({ nodes, rounds }: Calculation, fanout: number) =>
     fanout === 0
       ? 1
-      : (computeDelivery({ nodes, fanout, loss: 0, crashed: 0 }, 'forever', rounds, 'exact')?.reach.pMiss ??
-        Number.NaN)
+      : (computeDelivery({ nodes, fanout, loss: 0, crashed: 0, model: 'forever', rounds }, 'exact')?.reach
+          .pMiss ?? Number.NaN)
   const cases = [...fixedCases, ...listClearCases()].map((params) => {
     const fanout = findMinFanout(params, (k) => missAt(params, k) <= 0.01)
     return { ...params, missAtAnswer: missAt(params, fanout), missBelow: missAt(params, fanout - 1) }
