@@ -8,8 +8,12 @@ import { buildTaskScaffold } from '../../lib/authoring/new-task/scaffold.ts'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
+import type { Grader } from '../../lib/rules/grader/grader.ts'
 import { addFiles } from '../course/track/exercises.ts'
 import { createTempDir, spawnWorkbench, track } from './workbench.ts'
+
+/** The linter reads only the names of the checks, and whether the other fields are set. */
+const asGrader = (fields: object) => fields as Grader
 
 /** A copy of the repository to create tasks in. */
 const repoCopy = createTempDir({ 'test/course/track/task-numbers.test.ts': '' })
@@ -120,8 +124,10 @@ describe('a scaffolded task', () => {
     const { limits } = requireTask(copied, '1.5', repoCopy)
     const task = { ...requireTask(copied, number, repoCopy), limits }
     const complaint = expect.stringContaining('limitRuns')
-    expect(lintTask(repoCopy, copied, task, { checks: [] })).toContainEqual(complaint)
-    expect(lintTask(repoCopy, copied, task, { checks: [], limitRuns: {} })).not.toContainEqual(complaint)
+    expect(lintTask(repoCopy, copied, task, asGrader({ checks: [] }))).toContainEqual(complaint)
+    expect(lintTask(repoCopy, copied, task, asGrader({ checks: [], limitRuns: {} }))).not.toContainEqual(
+      complaint,
+    )
   })
 
   it('is complete once every lint problem is fixed', () => {
@@ -131,11 +137,16 @@ describe('a scaffolded task', () => {
       { id: 'own-id', name: 'Replies with its own node ID' },
     ]
     const lint = (...extraChecks: typeof checks) =>
-      lintTask(repoCopy, loadTrack(repoCopy), loadTask(), {
-        checks: [...checks, ...extraChecks],
-        problem: {},
-        debrief: {},
-      })
+      lintTask(
+        repoCopy,
+        loadTrack(repoCopy),
+        loadTask(),
+        asGrader({
+          checks: [...checks, ...extraChecks],
+          problem: {},
+          debrief: {},
+        }),
+      )
     const write = (file: string, text: string) => addFiles(repoCopy, { [file]: text })
     const taskFile = `exercises/${folder}/README.md`
     const addTaskTo = (file: string) =>

@@ -68,23 +68,14 @@ export async function runDevCheck(options: DevCheckOptions): Promise<DevCheckRep
   return { ...report, ok: isOk(report) }
 }
 
-function isOk({
-  tasks,
-  problems,
-  stubs,
-  solutions,
-  variants,
-  mistakes,
-  confusion,
-  defects,
-}: Omit<DevCheckReport, 'ok'>) {
+function isOk(report: Omit<DevCheckReport, 'ok'>): boolean {
   return (
-    tasks.every(({ complete }) => complete) &&
-    problems.every(({ isShown }) => isShown) &&
-    stubs.every(({ failed, failedAsExpected }) => failed && failedAsExpected) &&
-    [...solutions, ...variants].every(({ passed }) => passed) &&
-    mistakes.every(({ failed, isDiagnosed, stepsValid }) => failed && isDiagnosed && stepsValid) &&
-    confusion.every(({ isAllCorrect }) => isAllCorrect) &&
-    defects.length === 0
+    report.tasks.every(({ complete }) => complete) &&
+    report.problems.every(({ isShown }) => isShown) &&
+    report.stubs.every(({ failed, failedAsExpected }) => failed && failedAsExpected) &&
+    [...report.solutions, ...report.variants].every(({ passed }) => passed) &&
+    report.mistakes.every(({ failed, isDiagnosed, stepsValid }) => failed && isDiagnosed && stepsValid) &&
+    report.confusion.every(({ isAllCorrect }) => isAllCorrect) &&
+    report.defects.length === 0
   )
 }

@@ -15,6 +15,7 @@ import { readStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
 import { findHeadingMismatches, readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints, readTaskText } from '../../course/track/task-text.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
 import { buildTaskScaffold } from '../new-task/scaffold.ts'
 import { lintHints } from './lint-hints.ts'
 
@@ -25,26 +26,8 @@ const minVariants = 2
 const maxColumns = 80
 
 /** Lists what a task's author still has to write. Doesn't run any programs. */
-export function lintTask(
-  root: string,
-  track: Track,
-  task: Task,
-  {
-    checks,
-    problem,
-    debrief,
-    replicas,
-    example,
-    limitRuns,
-  }: {
-    checks: { id: string; name: string; isStar?: boolean }[]
-    problem?: object
-    debrief?: object
-    replicas?: object
-    example?: object
-    limitRuns?: object
-  },
-): string[] {
+export function lintTask(root: string, track: Track, task: Task, grader: Grader): string[] {
+  const { checks, problem, debrief, replicas, example, limitRuns } = grader
   const coversTask = (entries: { tasks: string[] }[]) =>
     entries.some(({ tasks }) => tasks.includes(task.number))
   const toRelative = (folder: string) => path.relative(root, folder)

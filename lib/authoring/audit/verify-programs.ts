@@ -155,19 +155,9 @@ async function verifyCorrect(
     for (const defect of findReportDefects(task, file, seed, report)) onDefect(defect)
     // Grading ignores an unfair plan, but its author should fix the generator or the check.
     const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
-    if (unfair)
-      return {
-        task: task.number,
-        file,
-        passed: false,
-        seeds: seed,
-        stars,
-        diagnoses: [],
-        message: unfair.message,
-      }
-    if (report.verdict === 'passed' && report.mistakes.length === 0) continue
-    const diagnoses = getMistakeSlugs(report)
-    const message = getFailureMessage(report)
+    if (!unfair && report.verdict === 'passed' && report.mistakes.length === 0) continue
+    const diagnoses = unfair ? [] : getMistakeSlugs(report)
+    const message = unfair?.message ?? getFailureMessage(report)
     return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses, message }
   }
   onProgram(`${task.number} ${path.basename(file)}`)
