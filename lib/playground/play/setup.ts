@@ -1,4 +1,3 @@
-import { UserError } from '../../common/user-error.ts'
 import type { Grader, Scenario } from '../../rules/grader/grader.ts'
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
 import { getPlaygroundRules } from '../../rules/grader/replica-rules.ts'
@@ -6,7 +5,6 @@ import { startLivePlan, truncatePlan } from '../../rules/scenarios/live-plan.ts'
 import { nodeIds, rectangularGridTopology } from '../../rules/scenarios/topologies.ts'
 import type { Plan, PlannedOperation, ResourceCaps, Topology } from '../../simulator/trace/plan.ts'
 import { defaultStartSpreadMs } from '../../simulator/trace/start-times.ts'
-import { maxPlaygroundNodes } from './limits.ts'
 
 /** Few enough that concurrent writes conflict. */
 const storeKeys = ['x', 'y', 'z']
@@ -38,11 +36,6 @@ export function createPlaygroundPlan(
 ): Plan {
   const defaults = getPlaygroundDefaults(grader)
   const { nodes: count = isStore(grader) ? storeNodeCount : defaults.count, seed } = options
-  if (!Number.isInteger(count) || count < 1 || count > maxPlaygroundNodes)
-    throw new UserError(
-      'out-of-range',
-      `A playground must have 1 to ${maxPlaygroundNodes} nodes, but got ${count}.`,
-    )
   const plan = createTaskPlan(grader, { count, seed, topology: defaults.shape?.(count) })
   return observeWrittenKeys(shortenTimestamps(plan))
 }

@@ -188,12 +188,6 @@ it.each(['1.1', '4.4'])('rebuilds a plan of task %s from its actions', (number) 
   expect(rebuilt).toEqual(plan)
 })
 
-it.each([0, 101, 2.5])('rejects a playground with %s nodes', (nodes) => {
-  expect(() => createPlaygroundPlan(getTask('1.1').grader, { nodes, seed: 1 })).toThrow(
-    expect.objectContaining({ code: 'out-of-range' }),
-  )
-})
-
 it('lists a message in flight under the label that drops it', async () => {
   const { start, write, run } = play('1.1')
   const plan = advancePlan(write(advancePlan(write(start, 'n1'), 1000), 'n1'), 50)

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { catchUserError, ignoreUserError, UserError } from '../../../common/user-error.ts'
 import { adviseRestore } from '../../../course/installation/advice.ts'
@@ -28,15 +28,6 @@ import { findCompiler } from '../../../submission/compiler/run-compiler.ts'
 
 /** The result of one `workbench doctor` check. A `note` is informational and doesn't count as a failure. */
 export type HealthStatus = { kind: 'ok' | 'note' | 'error'; text: string }
-
-export function checkNodeVersion(): HealthStatus {
-  const { engines } = JSON.parse(readFileSync(join(findPackageRoot(), 'package.json'), 'utf8'))
-  const required = engines.node.replace('>=', '')
-  const newEnough = process.versions.node.localeCompare(required, 'en', { numeric: true }) >= 0
-  return newEnough
-    ? { kind: 'ok', text: `Node ${process.versions.node}` }
-    : { kind: 'error', text: `Node ${process.versions.node} is too old. Install ${required} or newer.` }
-}
 
 export function checkInstallation(extraFiles: string[] = []): HealthStatus {
   const dist = join(findPackageRoot(), 'dist')

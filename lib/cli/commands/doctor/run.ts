@@ -11,7 +11,6 @@ import {
   checkGo,
   checkInstallation,
   checkLink,
-  checkNodeVersion,
   checkSandbox,
   checkWorkspace,
 } from './health-checks.ts'
@@ -29,7 +28,8 @@ export async function run({ context }: Invocation, extra?: ExtraRequirements): P
     if (kind === 'error') errors++
     context.print(...wrapIndented(`${labels[kind]}  `, text, width))
   }
-  report(checkNodeVersion())
+  // bin/workbench.mjs has already rejected an unsupported Node.js.
+  report({ kind: 'ok', text: `Node ${process.versions.node}` })
   report(checkInstallation(extra?.files))
   report(await checkSandbox(() => openSandbox(context), context.now))
   if (extra) report(await extra.check())

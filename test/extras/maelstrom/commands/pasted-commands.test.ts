@@ -106,6 +106,8 @@ describe("Maelstrom's options", () => {
     [`${echo} --nodes n1,n1`, 'bad-nodes'],
     [`${echo} --nodes-file missing`, 'no-file'],
     ['play --nodes 0', /from 1 to 100\./],
+    ['play --nodes 101', /from 1 to 100\./],
+    ['play --nodes 2.5', /from 1 to 100\./],
   ])('rejects %s', async (args, expected) => {
     await expectUsageError(args, expected, cwd)
   })
