@@ -1,9 +1,9 @@
 import type { ConflictMode } from '../../rules/checks/store/versions.ts'
 import { definePlans } from '../../rules/scenarios/define-plans.ts'
+import { isolateAll } from '../../rules/scenarios/partitions.ts'
 import { nodeIds } from '../../rules/scenarios/topologies.ts'
 import { VersionedWorkload, versionsContract } from '../../rules/scenarios/versions.ts'
 import { createRng } from '../../simulator/random.ts'
-import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { planCartUpdate } from './cart.ts'
 import { fastClockNode, type PlannedWrite, planWrites, type RaceConfig, raceKey } from './config.ts'
@@ -48,15 +48,7 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
   const draft = plan({
     ...workload.setup,
     skew: { [fastClockNode(config)]: skewMs },
-    faults: [
-      {
-        kind: 'partition',
-        name: 'all isolated',
-        from: raceTimeline.partitionAt,
-        to: raceTimeline.healAt,
-        links: isolateAll(nodes),
-      },
-    ],
+    faults: [isolateAll(nodes, raceTimeline.partitionAt, raceTimeline.healAt)],
     until: raceTimeline.endsAt + 100,
   })
   return { plan: { scenario: `race-${mode}`, seed, ...draft }, writes, resolution }
@@ -66,8 +58,4 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
 function planResolution([first, ...others]: PlannedWrite[]): PlannedWrite | undefined {
   if (first === undefined || others.every(({ node }) => node === first.node)) return undefined
   return { ...first, name: 'union', at: raceTimeline.resolveAt }
-}
-
-function isolateAll(nodes: readonly string[]): PartitionLinks {
-  return nodes.map((node) => ({ from: [node], to: nodes.filter((other) => other !== node) }))
 }
