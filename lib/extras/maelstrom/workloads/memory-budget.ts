@@ -1,6 +1,8 @@
+import { formatNumber } from '../../../common/format.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { buildTopology } from './plan.ts'
 import type { TestSettings } from './settings.ts'
 
 // A test must stay under 1 GB. These estimates of V8's heap use were measured on Node.js 20. Unlike actual heap usage,
@@ -9,10 +11,16 @@ import type { TestSettings } from './settings.ts'
 /** For the trace and its index. The rest of the gigabyte is for garbage and the sandbox. */
 export const traceLimitMb = 350
 export const traceLimitBytes = traceLimitMb * 2 ** 20
+/** For the clients' traffic and the faults. It leaves a third of the trace for messages between nodes. */
+const workloadLimitMb = Math.ceil((2 / 3) * traceLimitMb)
 /** What a run may add to the workbench's own memory, including the sandbox. Checking the history needs more. */
 export const maxRunBytes = 750 * 2 ** 20
 /** Each has its own Go runtime and heap. */
 export const maxSimulatedGoNodes = 50
+/** This many small messages fill the trace. */
+const maxFloodMessages = 800_000
+/** Maelstrom's guide runs this many nodes on every topology, with programs that send far less than a flood does. */
+const maxNodesWithoutFloodLimit = 25
 
 const bytesPerEvent = 130
 /** The copy, its temporary arrays and its share of a second index. */
@@ -62,19 +70,51 @@ function estimateJsonBytes(value: Json | undefined): number {
   return bytes
 }
 
-/** Whether the clients' traffic and the faults leave a third of the trace's memory for messages between nodes. */
-function fitsInMemory(settings: TestSettings): boolean {
-  const { workload, nodes, clients, rate, timeLimitMs, nemesis, nemesisIntervalMs } = settings
-  const requests = (rate * timeLimitMs) / 1000
+const countRequests = ({ rate, timeLimitMs }: TestSettings): number => (rate * timeLimitMs) / 1000
+
+/** The part of the trace that doesn't depend on the program: the clients' traffic and the faults. */
+function estimateWorkloadBytes(settings: TestSettings): number {
+  const { workload, nodes, clients, timeLimitMs, nemesis, nemesisIntervalMs } = settings
+  const requests = countRequests(settings)
   const finalReads = workload === 'echo' || workload === 'unique-ids' ? 0 : clients
   // Half of the requests are reads, which return half of the final set on average.
   const setSize = workload === 'broadcast' || workload === 'g-set' ? requests / 2 : 0
   const elements = setSize * (requests / 4 + finalReads)
   // The plan, the trace and the sandbox each hold a partition's links.
   const links = nemesis.includes('partition') ? (3 * nodes ** 2 * timeLimitMs) / (2 * nemesisIntervalMs) : 0
-  const bytes =
-    (requests + finalReads) * (bytesPerRequest + bytesPerExchange) + (elements + links) * bytesPerElement
-  return bytes <= (2 / 3) * traceLimitBytes
+  return (requests + finalReads) * (bytesPerRequest + bytesPerExchange) + (elements + links) * bytesPerElement
+}
+
+/** The messages that nodes send if each forwards every new value to all of its neighbors except the sender. */
+function countFloodMessages(settings: TestSettings): number {
+  const { workload, topology, nodes } = settings
+  if (workload !== 'broadcast') return 0
+  const links = Object.values(buildTopology(topology, nodes)).flat().length
+  return Math.ceil((countRequests(settings) / 2) * (links - (nodes - 1)))
+}
+
+/** Describes the limit that a test exceeds, if any. */
+export function describeExceededLimit(settings: TestSettings): string | undefined {
+  const { nodes, topology } = settings
+  const bytes = estimateWorkloadBytes(settings)
+  if (bytes > workloadLimitMb * 2 ** 20)
+    return (
+      `its requests, replies and faults would take ${formatNumber(Math.ceil(bytes / 2 ** 20))} MB, ` +
+      `and the limit is ${workloadLimitMb} MB`
+    )
+  const messages = countFloodMessages(settings)
+  if (nodes > maxNodesWithoutFloodLimit && messages > maxFloodMessages)
+    return (
+      `flooding its values to ${nodes} nodes on the ${topology} topology would take ${formatNumber(messages)} messages, ` +
+      `and the limit for more than ${maxNodesWithoutFloodLimit} nodes is ${formatNumber(maxFloodMessages)}`
+    )
+  return undefined
+}
+
+/** Whether a test is within the limits, with room to spare even if its nodes flood and ack every message. */
+function fitsInMemory(settings: TestSettings): boolean {
+  const bytes = estimateWorkloadBytes(settings) + countFloodMessages(settings) * bytesPerExchange
+  return bytes <= workloadLimitMb * 2 ** 20
 }
 
 /** Returns `settings` itself if the test fits in memory, and otherwise the settings of a smaller test that does. */
@@ -82,7 +122,7 @@ export function fitToMemory(settings: TestSettings): TestSettings {
   let fitted = settings
   const shrink = (field: 'clients' | 'timeLimitMs' | 'rate', min: number, unit = 1) => {
     while (!fitsInMemory(fitted) && fitted[field] > min)
-      fitted = { ...fitted, [field]: Math.max(min, unit * roundDown(fitted[field] / unit - 1)) }
+      fitted = { ...fitted, [field]: Math.max(min, unit * roundDown(Math.ceil(fitted[field] / unit) - 1)) }
   }
   shrink('clients', 1000)
   shrink('timeLimitMs', 10_000, 1000)

@@ -139,7 +139,7 @@ function renameNodes(topology: Topology, nodes: string[]): Topology {
   )
 }
 
-function buildTopology(name: TopologyName, count: number): Topology {
+export function buildTopology(name: TopologyName, count: number): Topology {
   switch (name) {
     case 'grid':
       return buildGrid(count)

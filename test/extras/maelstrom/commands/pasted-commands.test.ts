@@ -111,6 +111,13 @@ describe("Maelstrom's options", () => {
   ])('rejects %s', async (args, expected) => {
     await expectUsageError(args, expected, cwd)
   })
+
+  it('rejects a load that a flood would not finish, with the limit and flags that fit', async () => {
+    const args = [...broadcast, '--node-count', '100', '--rate', '1000']
+    expect(await expectUsageError(args, 'test-too-large')).toMatch(
+      /800,000\. .* --time-limit 10 --rate 100\./,
+    )
+  })
 })
 
 describe.concurrent('real processes', () => {

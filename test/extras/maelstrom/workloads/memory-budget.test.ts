@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest'
-import { fitToMemory, traceLimitMb } from '../../../../lib/extras/maelstrom/workloads/memory-budget.ts'
+import {
+  describeExceededLimit,
+  fitToMemory,
+  traceLimitMb,
+} from '../../../../lib/extras/maelstrom/workloads/memory-budget.ts'
 import { createCutoffFinder } from '../../../../lib/extras/maelstrom/workloads/run-test.ts'
 import type { TestSettings } from '../../../../lib/extras/maelstrom/workloads/settings.ts'
 import type { TraceEvent } from '../../../../lib/simulator/trace/event.ts'
@@ -20,25 +24,39 @@ const broadcastChallenge: TestSettings = {
   seed: 1,
 }
 
-it.each<Partial<TestSettings>>([{}, { workload: 'unique-ids', nodes: 3, rate: 1000, timeLimitMs: 30_000 }])(
-  "accepts a Fly.io exercise's settings: %o",
-  (overrides) => {
-    const settings = { ...broadcastChallenge, ...overrides }
-    expect(fitToMemory(settings)).toBe(settings)
-  },
-)
-
 it.each<Partial<TestSettings>>([
-  { timeLimitMs: 3_600_000 },
-  { rate: 10_000 },
-  { clients: 2_000_000 },
-  { workload: 'echo', rate: 10_000, timeLimitMs: 3_600_000 },
-  { nodes: 200, rate: 1, timeLimitMs: 3_600_000, nemesisIntervalMs: 1000 },
-])('suggests a smaller test that it accepts: %o', (overrides) => {
+  {},
+  { timeLimitMs: 60_000 },
+  { timeLimitMs: 60_000, topology: 'total' },
+  { workload: 'unique-ids', nodes: 3, rate: 1000, timeLimitMs: 30_000 },
+  { workload: 'echo', nodes: 200, rate: 1000, timeLimitMs: 30_000 },
+  { workload: 'g-set', nodes: 100, rate: 1000, timeLimitMs: 10_000 },
+  { nodes: 200 },
+  { nodes: 100, rate: 600, timeLimitMs: 10_000 },
+  { nodes: 100, rate: 1000, timeLimitMs: 10_000, topology: 'tree4' },
+])('accepts %o', (overrides) => {
+  expect(describeExceededLimit({ ...broadcastChallenge, ...overrides })).toBeUndefined()
+})
+
+it.each<[Partial<TestSettings>, string]>([
+  [{ timeLimitMs: 3_600_000 }, '234 MB'],
+  [{ rate: 10_000 }, '234 MB'],
+  [{ clients: 2_000_000 }, '234 MB'],
+  [{ workload: 'echo', rate: 10_000, timeLimitMs: 3_600_000 }, '234 MB'],
+  [{ nodes: 200, rate: 1, timeLimitMs: 3_600_000, nemesisIntervalMs: 1000 }, '234 MB'],
+  [{ nodes: 100, rate: 1000, timeLimitMs: 10_000 }, '1,305,000 messages'],
+  [{ nodes: 200, timeLimitMs: 60_000 }, '800,000'],
+  [{ nodes: 50, topology: 'total' }, '2,401,000 messages'],
+  [{ nodes: 200, topology: 'total' }, '800,000'],
+])('rejects %o, and suggests a smaller test that it accepts', (overrides, phrase) => {
   const settings = { ...broadcastChallenge, ...overrides }
-  const fitted = fitToMemory(settings)
-  expect(fitted).not.toEqual(settings)
-  expect(fitToMemory(fitted)).toBe(fitted)
+  expect(describeExceededLimit(settings)).toContain(phrase)
+  expect(describeExceededLimit(fitToMemory(settings))).toBeUndefined()
+})
+
+it('lowers a fractional rate no further than a whole one', () => {
+  const fitRate = (rate: number) => fitToMemory({ ...broadcastChallenge, rate }).rate
+  expect(fitRate(9999.5)).toBe(fitRate(10_000))
 })
 
 it('stops a run at the message that exceeds the limit, even after the run starts over', () => {

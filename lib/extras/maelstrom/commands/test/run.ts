@@ -16,7 +16,7 @@ import type { Body } from '../../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
 import { listUnsupportedFaults } from '../../processes/unsupported-faults.ts'
 import { explainTestRun } from '../../workloads/explain.ts'
-import { fitToMemory } from '../../workloads/memory-budget.ts'
+import { describeExceededLimit, fitToMemory } from '../../workloads/memory-budget.ts'
 import { buildTestPlan } from '../../workloads/plan.ts'
 import { combineWithRaceCheck, listRacePlans, type TestRaceCheck } from '../../workloads/race-check.ts'
 import { computeTestResults } from '../../workloads/results.ts'
@@ -184,15 +184,16 @@ function notifyIgnoredOptions({ options, context }: TestInvocation): void {
   }
 }
 
-/** Rejects a test whose requests alone are too large, and keeps this process's heap close to its live size. */
+/** Rejects a test whose load is too large, and keeps this process's heap close to its live size. */
 function limitTestMemory(settings: TestSettings): void {
-  const fitted = fitToMemory(settings)
-  if (fitted !== settings) {
+  const exceededLimit = describeExceededLimit(settings)
+  if (exceededLimit !== undefined) {
+    const fitted = fitToMemory(settings)
     const concurrency = fitted.clients === settings.clients ? '' : ` --concurrency ${fitted.clients}`
     const flags = `--time-limit ${fitted.timeLimitMs / 1000} --rate ${fitted.rate}${concurrency}`
     throw new UserError(
       'test-too-large',
-      `This test is too large: its trace wouldn't fit in the 1 GB of memory that a test may use. Run the same command with ${flags}.`,
+      `This test is too large: ${exceededLimit}. Run the same command with ${flags}.`,
     )
   }
   // By default, V8 lets the heap grow to four times its live size between collections.
