@@ -63,7 +63,7 @@ export async function prepareTest(program: TestProgram, context: TestContext): P
     let lastSeconds = -1
     const onProgress = (ms: number) => {
       const seconds = Math.floor(toPublicTime(ms) / 1000)
-      if (seconds !== lastSeconds) showStatus(`${seconds} of ${plan.until / 1000} s`)
+      if (seconds !== lastSeconds) showStatus(`Ran ${seconds} s of ${plan.until / 1000} s`)
       lastSeconds = seconds
     }
     showStatus('Starting')

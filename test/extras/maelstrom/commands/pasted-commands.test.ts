@@ -14,6 +14,7 @@ const cwd = createTempDir({
     node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo: isBroken ? 'wrong' : echo }))
   }`,
   'nodes.txt': 'n4\nn5\n',
+  'huge.txt': 'n1'.padEnd(64 * 1024 + 1),
   'echo.py': `#!/usr/bin/env python3
 import json, sys
 for line in sys.stdin:
@@ -95,6 +96,13 @@ describe("Maelstrom's options", () => {
     expect({ code, noted: stderr.match(/^--\S+/gm) }).toEqual({ code: 0, noted: ['--key-count', '--no-ssh'] })
   })
 
+  it('shows the progress of --test-count in a pipe, and keeps it out of the JSON', async () => {
+    const env = { WORKBENCH_PROGRESS_SECONDS: '0.001' }
+    const { stdout, stderr } = await runWorkbench(`${echo} --test-count 3 --json`, { cwd, env })
+    expect(stderr).toMatch(/after \d+ s\. Run \d of 3: /)
+    expect(JSON.parse(stdout).runs).toHaveLength(3)
+  })
+
   it('hides the ignored options from --help', async () => {
     expect((await runWorkbench('test --help')).stdout).not.toContain('--key-count')
   })
@@ -105,6 +113,7 @@ describe("Maelstrom's options", () => {
     [`${echo} --nodes 3`, 'bad-nodes'],
     [`${echo} --nodes n1,n1`, 'bad-nodes'],
     [`${echo} --nodes-file missing`, 'no-file'],
+    [`${echo} --nodes-file huge.txt`, /larger than 64 KB/],
     ['play --nodes 0', /from 1 to 100\./],
     ['play --nodes 101', /from 1 to 100\./],
     ['play --nodes 2.5', /from 1 to 100\./],

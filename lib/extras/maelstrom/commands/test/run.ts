@@ -1,6 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { explainFailure } from '../../../../analysis/explain/explain.ts'
 import { supplyTask } from '../../../../cli/options/task-argument.ts'
+import { createProgressLog } from '../../../../cli/printing/progress-log.ts'
 import { createStatusLine } from '../../../../cli/printing/status-line.ts'
 import { runInterruptible } from '../../../../cli/process/interruption.ts'
 import { openTestSandbox } from '../../../../cli/programs/open-sandbox.ts'
@@ -61,15 +62,17 @@ export async function run(invocation: TestInvocation): Promise<number> {
   guardSandbox(invocation, { isTask: false })
   if (program.warning) context.notify(describeProgramWarning(program.warning, '--bin'))
   notifyIgnoredOptions(invocation)
-  const races = await checkRaces(program, settings, invocation)
+  const showStatus = createStatusDisplay(invocation)
+  const races = await checkRaces(program, settings, showStatus, invocation)
+  const runs: { seed: number; valid: boolean | 'unknown' }[] = []
   const runTest = await prepareTest(program, {
     ...context,
     forceRealTime: real,
     openSandbox: () => openTestSandbox(context),
     openProcesses: (command) => openProcesses(command, context),
-    showStatus: createStatusLine(context),
+    showStatus: (text) =>
+      showStatus(text && testCount > 1 ? `Run ${runs.length + 1} of ${testCount}: ${text}` : text),
   })
-  const runs = []
   for (let seed = settings.seed; ; seed++) {
     const isLast = runs.length + 1 === testCount
     const { report, exitCode } = await runOnce(
@@ -96,15 +99,27 @@ export async function run(invocation: TestInvocation): Promise<number> {
 
 type RunOptions = { availability: number | undefined; isLast: boolean; races: TestRaceCheck | undefined }
 
+/** Returns a function that shows the status: redrawn on a terminal, and at an interval in a pipe. '' clears it. */
+function createStatusDisplay({ options, context }: TestInvocation): (text: string) => void {
+  if (context.stderrIsTty) return createStatusLine(context)
+  const log = createProgressLog(context)
+  context.onExit(log.clear)
+  return (status) => {
+    if (status !== '') log.show({ status })
+    // --json prints nothing between runs, so its interval spans them.
+    else if (!options.json) log.clear()
+  }
+}
+
 /** Returns undefined for a program in another language, or a compiled one. */
 async function checkRaces(
   program: TestProgram,
   settings: TestSettings,
+  showStatus: (text: string) => void,
   { options, context }: TestInvocation,
 ): Promise<TestRaceCheck | undefined> {
   if (!options.race)
     return program.kind === 'source' && program.file.endsWith('.go') ? { kind: 'unchecked' } : undefined
-  const showStatus = createStatusLine(context)
   const check = await openRaceChecker(program, context, showStatus)
   showStatus('Checking for data races')
   return check(listRacePlans(settings)).finally(() => showStatus(''))

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { closeSync, openSync, readSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { readNumber } from '../../../../cli/options/numbers.ts'
 import { formatBinOption } from '../../../../common/bin-option.ts'
@@ -7,6 +7,9 @@ import { quoteForShell } from '../../../../common/quote-for-shell.ts'
 import { UserError } from '../../../../common/user-error.ts'
 import { type TestSettings, toTestSettings } from '../../workloads/settings.ts'
 import { maxTestNodes, type TestInvocation, testCommand } from './command.ts'
+
+/** Far more than the IDs of the largest cluster need. */
+const maxNodesFileKb = 64
 
 export function parseAvailability(text: string | undefined): number | undefined {
   if (text === undefined) return undefined
@@ -58,10 +61,25 @@ function parseNodeIds(
   return ids
 }
 
+/** Stops reading at the limit, because the file may be a pipe, whose size isn't known in advance. */
 function readNodesFile(file: string): string {
+  const buffer = Buffer.alloc(maxNodesFileKb * 1024 + 1)
+  let length = 0
   try {
-    return decodeText(readFileSync(file))
+    const descriptor = openSync(file, 'r')
+    let count: number
+    do {
+      count = readSync(descriptor, buffer, length, buffer.length - length, null)
+      length += count
+    } while (count > 0 && length < buffer.length)
+    closeSync(descriptor)
   } catch {
     throw new UserError('no-file', `Can't read ${file}. Check the path after --nodes-file.`)
   }
+  if (length === buffer.length)
+    throw new UserError(
+      'bad-nodes',
+      `${file} is larger than ${maxNodesFileKb} KB, the limit for --nodes-file. List 1 to ${maxTestNodes} node IDs in it, or use --node-count.`,
+    )
+  return decodeText(buffer.subarray(0, length))
 }
