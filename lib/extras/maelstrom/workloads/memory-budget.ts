@@ -17,8 +17,6 @@ const workloadLimitMb = Math.ceil((2 / 3) * traceLimitMb)
 export const maxRunBytes = 750 * 2 ** 20
 /** Each has its own Go runtime and heap. */
 export const maxSimulatedGoNodes = 50
-/** This many small messages fill the trace. */
-const maxFloodMessages = 800_000
 /** Maelstrom's guide runs this many nodes on every topology, with programs that send far less than a flood does. */
 const maxNodesWithoutFloodLimit = 25
 
@@ -31,6 +29,8 @@ const bytesPerMessage = 130
 const bytesPerRequest = 500
 /** Four events and two small bodies. */
 const bytesPerExchange = 4 * bytesPerEvent + 2 * bytesPerMessage + 200
+/** Two events and a body with a type and a value. */
+const bytesPerFloodMessage = 2 * bytesPerEvent + bytesPerMessage + 64
 /** An array slot, and the checker's flag for that value. */
 const bytesPerElement = 9
 
@@ -93,20 +93,20 @@ function countFloodMessages(settings: TestSettings): number {
   return Math.ceil((countRequests(settings) / 2) * (links - (nodes - 1)))
 }
 
+const formatMb = (bytes: number): string => `${formatNumber(Math.ceil(bytes / 2 ** 20))} MB`
+
 /** Describes the limit that a test exceeds, if any. */
 export function describeExceededLimit(settings: TestSettings): string | undefined {
   const { nodes, topology } = settings
   const bytes = estimateWorkloadBytes(settings)
   if (bytes > workloadLimitMb * 2 ** 20)
-    return (
-      `its requests, replies and faults would take ${formatNumber(Math.ceil(bytes / 2 ** 20))} MB, ` +
-      `and the limit is ${workloadLimitMb} MB`
-    )
+    return `its requests, replies and faults would take ${formatMb(bytes)}, and the limit is ${workloadLimitMb} MB`
   const messages = countFloodMessages(settings)
-  if (nodes > maxNodesWithoutFloodLimit && messages > maxFloodMessages)
+  const bytesWithFlood = bytes + messages * bytesPerFloodMessage
+  if (nodes > maxNodesWithoutFloodLimit && bytesWithFlood > traceLimitBytes)
     return (
-      `flooding its values to ${nodes} nodes on the ${topology} topology would take ${formatNumber(messages)} messages, ` +
-      `and the limit for more than ${maxNodesWithoutFloodLimit} nodes is ${formatNumber(maxFloodMessages)}`
+      `flooding ${nodes} nodes on the ${topology} topology takes ${formatNumber(messages)} messages, ` +
+      `so its trace would take ${formatMb(bytesWithFlood)}, and the limit is ${traceLimitMb} MB`
     )
   return undefined
 }

@@ -123,9 +123,7 @@ describe("Maelstrom's options", () => {
 
   it('rejects a load that a flood would not finish, with the limit and flags that fit', async () => {
     const args = [...broadcast, '--node-count', '100', '--rate', '1000']
-    expect(await expectUsageError(args, 'test-too-large')).toMatch(
-      /800,000\. .* --time-limit 10 --rate 100\./,
-    )
+    expect(await expectUsageError(args, 'test-too-large')).toMatch(/350 MB\. .* --time-limit 10 --rate 100\./)
   })
 })
 
