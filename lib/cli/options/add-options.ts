@@ -32,7 +32,7 @@ export function addOptions(command: Command, specs: CliCommand['options']): () =
 }
 
 function createOption(spec: OptionSpec): Option {
-  const { flags, help, integer, choices, unsupported, repeatable } = spec
+  const { flags, help, choices, unsupported, repeatable } = spec
   const option = new Option(flags, help).hideHelp(help === undefined)
   if (choices !== undefined) {
     const { parseArg: parseChoice } = option.choices(choices)
@@ -45,7 +45,7 @@ function createOption(spec: OptionSpec): Option {
   const range = describeRange(spec)
   if (range === undefined) return option
   return option.argParser((text) => {
-    const value = text === integer?.keyword ? text : readNumber(text, spec)
+    const value = readNumber(text, spec)
     if (value === undefined) throw new InvalidArgumentError(`Expected ${range}.`)
     return value
   })

@@ -32,8 +32,8 @@ export type OptionSpec = {
   aliases?: readonly string[]
   /** An option without help text is hidden. */
   help?: string
-  /** Accepts an integer in this range, or the keyword. */
-  integer?: { min: number; max: number; keyword?: string }
+  /** Accepts an integer in this range. */
+  integer?: { min: number; max: number }
   /** Accepts any number in this range. A range that ends at 1 is a probability, and also accepts a percentage. */
   decimal?: { min: number; max: number }
   choices?: readonly string[]
@@ -56,15 +56,13 @@ export type InvocationOf<Command extends CliCommand> = Invocation<{
 }>
 
 /** The value that Commander parses for an option. */
-type OptionValue<Spec> = Spec extends { integer: { keyword: infer Keyword } }
-  ? number | Keyword
-  : Spec extends { integer: object } | { decimal: object }
-    ? number
-    : Spec extends { repeatable: true }
-      ? string[]
-      : Spec extends { choices: readonly (infer Choice)[] }
-        ? Choice
-        : FlagValue<Spec>
+type OptionValue<Spec> = Spec extends { integer: object } | { decimal: object }
+  ? number
+  : Spec extends { repeatable: true }
+    ? string[]
+    : Spec extends { choices: readonly (infer Choice)[] }
+      ? Choice
+      : FlagValue<Spec>
 
 type FlagValue<Spec> = Spec extends { flags: `${string}...${string}` }
   ? string[]

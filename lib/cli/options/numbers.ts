@@ -14,8 +14,7 @@ export function readNumber(text: string, { integer, decimal }: NumberSpec): numb
 }
 
 export function describeRange({ integer, decimal }: NumberSpec): string | undefined {
-  if (integer)
-    return `an integer from ${integer.min} to ${integer.max}${integer.keyword ? `, or ${integer.keyword}` : ''}`
+  if (integer) return `an integer from ${integer.min} to ${integer.max}`
   return (
     decimal && `a number from ${decimal.min} to ${decimal.max}${decimal.max === 1 ? ', or a percentage' : ''}`
   )

@@ -20,7 +20,6 @@ export const loss = {
 export const nodes = {
   flags: '--nodes <n>',
   help: 'number of nodes, including the source and crashed nodes',
-  integer: { min: 1, max: maxNodes },
 } as const
 export const reference = {
   flags: '--reference',
