@@ -3,7 +3,7 @@ import type { Json } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { buildTopology } from './plan.ts'
-import type { TestSettings } from './settings.ts'
+import type { TestSettings, TopologyName } from './settings.ts'
 
 // A test must stay under 1 GB. These estimates of V8's heap use were measured on Node.js 20. Unlike actual heap usage,
 // they are deterministic, so a seed always stops at the same event.
@@ -85,11 +85,15 @@ function estimateWorkloadBytes(settings: TestSettings): number {
   return (requests + finalReads) * (bytesPerRequest + bytesPerExchange) + (elements + links) * bytesPerElement
 }
 
+/** Few programs flood a full mesh. They choose their own peers in it, so it counts as a grid. */
+const getFloodTopology = ({ topology }: TestSettings): TopologyName =>
+  topology === 'total' ? 'grid' : topology
+
 /** The messages that nodes send if each forwards every new value to all of its neighbors except the sender. */
 function countFloodMessages(settings: TestSettings): number {
-  const { workload, topology, nodes } = settings
+  const { workload, nodes } = settings
   if (workload !== 'broadcast') return 0
-  const links = Object.values(buildTopology(topology, nodes)).flat().length
+  const links = Object.values(buildTopology(getFloodTopology(settings), nodes)).flat().length
   return Math.ceil((countRequests(settings) / 2) * (links - (nodes - 1)))
 }
 
@@ -97,7 +101,7 @@ const formatMb = (bytes: number): string => `${formatNumber(Math.ceil(bytes / 2 
 
 /** Describes the limit that a test exceeds, if any. */
 export function describeExceededLimit(settings: TestSettings): string | undefined {
-  const { nodes, topology } = settings
+  const { nodes } = settings
   const bytes = estimateWorkloadBytes(settings)
   if (bytes > workloadLimitMb * 2 ** 20)
     return `its requests, replies and faults would take ${formatMb(bytes)}, and the limit is ${workloadLimitMb} MB`
@@ -105,7 +109,7 @@ export function describeExceededLimit(settings: TestSettings): string | undefine
   const bytesWithFlood = bytes + messages * bytesPerFloodMessage
   if (nodes > maxNodesWithoutFloodLimit && bytesWithFlood > traceLimitBytes)
     return (
-      `flooding ${nodes} nodes on the ${topology} topology takes ${formatNumber(messages)} messages, ` +
+      `flooding ${nodes} nodes on the ${getFloodTopology(settings)} topology takes ${formatNumber(messages)} messages, ` +
       `so its trace would take ${formatMb(bytesWithFlood)}, and the limit is ${traceLimitMb} MB`
     )
   return undefined

@@ -32,6 +32,7 @@ it.each<Partial<TestSettings>>([
   { workload: 'echo', nodes: 200, rate: 1000, timeLimitMs: 30_000 },
   { workload: 'g-set', nodes: 100, rate: 1000, timeLimitMs: 10_000 },
   { nodes: 200 },
+  { nodes: 200, topology: 'total' },
   { nodes: 100, rate: 500, timeLimitMs: 10_000 },
   { nodes: 100, rate: 1000, timeLimitMs: 10_000, topology: 'tree4' },
 ])('accepts %o', (overrides) => {
@@ -47,8 +48,7 @@ it.each<[Partial<TestSettings>, string]>([
   [{ nodes: 100, rate: 1000, timeLimitMs: 10_000 }, '1,305,000 messages'],
   [{ nodes: 100, rate: 600, timeLimitMs: 10_000 }, '350 MB'],
   [{ nodes: 200, timeLimitMs: 60_000 }, '350 MB'],
-  [{ nodes: 50, topology: 'total' }, '2,401,000 messages'],
-  [{ nodes: 200, topology: 'total' }, '350 MB'],
+  [{ nodes: 200, timeLimitMs: 60_000, topology: 'total' }, '350 MB'],
 ])('rejects %o, and suggests a smaller test that it accepts', (overrides, phrase) => {
   const settings = { ...broadcastChallenge, ...overrides }
   expect(describeExceededLimit(settings)).toContain(phrase)

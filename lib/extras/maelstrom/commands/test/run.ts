@@ -102,7 +102,7 @@ type RunOptions = { availability: number | undefined; isLast: boolean; races: Te
 /** Returns a function that shows the status: redrawn on a terminal, and at an interval in a pipe. '' clears it. */
 function createStatusDisplay({ options, context }: TestInvocation): (text: string) => void {
   if (context.stderrIsTty) return createStatusLine(context)
-  const log = createProgressLog(context)
+  const log = createProgressLog(context, 'testing')
   context.onExit(log.clear)
   return (status) => {
     if (status !== '') log.show({ status })
