@@ -76,12 +76,9 @@ export function isTooling(file: NamedFile, reader: SourceReader): boolean {
   return !(isEntryPoint && handlesMessages)
 }
 
-/** The task number in the name of a copy of a challenge's program. Releases up to 2.3.0 put those in the workspace. */
-export const findRepairedTask = (name: string) => /\/repairs\/(\d+\.\d+)-[^/]+$/.exec(name)?.[1]
-
 /** The tasks that a file or the folders around it are named after. If there are none, it might answer any task. */
 export function listNamedTasks({ name }: Pick<NamedFile, 'name'>, track: Track): Task[] {
-  const names = [findRepairedTask(name) ?? restoreName(name), ...posix.dirname(name).split('/')]
+  const names = [restoreName(name), ...posix.dirname(name).split('/')]
   return names.flatMap((part) => matchTask(part, track) ?? [])
 }
 

@@ -11,7 +11,6 @@ import {
   assignRoles,
   type FileRole,
   findModules,
-  findRepairedTask,
   hasToolingName,
   isTooling,
   listNamedTasks,
@@ -149,7 +148,7 @@ function placePrograms(
 ): Map<Task, Selection> {
   const helpers = findGoHelpers(learner.files, track, reader)
   const programs = learner.files
-    .filter(({ name, isAlias }) => isProgram(name) && !isAlias && !findRepairedTask(name))
+    .filter(({ name, isAlias }) => isProgram(name) && !isAlias)
     .filter((file) => !helpers.has(file) && !reader.inspect(file).isStub && !isTooling(file, reader))
   const byTask = groupBy(programs, ({ name }) => matchFileOrFolder(name, track))
   const selections = new Map<Task, Selection>()
@@ -210,9 +209,9 @@ function select(candidates: SubmittedFile[], track: Track, reader: SourceReader)
     : refuseToChoose([program, ...otherMatches])
 }
 
-/** Whether a file could be a whole answer in any language, unlike a helper, a backup or a challenge's program. */
+/** Whether a file could be a whole answer in any language, unlike a helper or a backup. */
 function isContender(file: SubmittedFile, reader: SourceReader): boolean {
-  if (findRepairedTask(file.name) || !(isProgram(file.name) || describeUnsupported(file.name))) return false
+  if (!(isProgram(file.name) || describeUnsupported(file.name))) return false
   const { isEntryPoint, handlesMessages } = reader.inspect(file)
   return isEntryPoint || handlesMessages
 }

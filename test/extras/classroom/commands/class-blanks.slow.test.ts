@@ -35,7 +35,6 @@ const stale = {
 const clutter = {
   ...workspaceFiles,
   'scratch.ts': failing,
-  'repairs/0.1-a.ts': failing,
   [`${taskFile}.backup-1`]: failing,
 }
 

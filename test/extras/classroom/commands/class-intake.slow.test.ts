@@ -48,6 +48,7 @@ it("flags only the tasks that an unplaced program might answer, and not a worksp
     'module 1.1',
     'packages 0.1',
     'renamed 1.1',
+    'repair 0.1',
     'repair 1.1',
   ])
   expect(readCsv(cwd, 'out/skipped.csv').filter(({ reason }) => reason === 'unplaced')).toHaveLength(7)
