@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { attempt } from 'es-toolkit/util'
 import type { Task } from '../../../course/track/task.ts'
 import { fingerprintCode } from './fingerprint.ts'
 import type { TaskFingerprints } from './shipped-index.ts'
@@ -47,10 +48,6 @@ function isClose(percent: number, size: number, isSameTask: boolean): boolean {
 
 function fingerprintSubmission(code: string): Set<number> {
   if (code.length > maxCodeLength) return new Set()
-  try {
-    return fingerprintCode(code)
-  } catch {
-    // V8 runs some programs that acorn can't parse, and those still get their grade.
-    return new Set()
-  }
+  // V8 runs some programs that acorn can't parse, and those still get their grade.
+  return attempt(() => fingerprintCode(code))[1] ?? new Set()
 }

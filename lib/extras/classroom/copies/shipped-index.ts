@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { attempt } from 'es-toolkit/util'
 import { fingerprintCode } from './fingerprint.ts'
 
 /** The fingerprints of one task's code. `folder` is the task's, as in `1-naive-broadcast/4-batching`. */
@@ -23,14 +24,8 @@ export function buildShippedIndex(root: string, stripTypes: (source: string) => 
   // An author's unfinished task must not break the build. `dev check` reports it.
   const read = (file: string) =>
     existsSync(path.join(root, file)) ? readFileSync(path.join(root, file), 'utf8') : ''
-  const fingerprint = (source: string) => {
-    try {
-      return [...fingerprintCode(stripTypes(source))]
-    } catch {
-      // An unfinished program, or a fragment in a hint, may not parse.
-      return []
-    }
-  }
+  // An unfinished program, or a fragment in a hint, may not parse.
+  const fingerprint = (source: string) => [...(attempt(() => fingerprintCode(stripTypes(source)))[1] ?? [])]
   const files = readdirSync(path.join(root, 'solutions'), { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll(path.sep, '/'))
     .filter((file) => /^\d.*\.[jt]s$/.test(file))

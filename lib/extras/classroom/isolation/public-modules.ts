@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { attempt } from 'es-toolkit/util'
 import { findModuleRoot, go } from '../../../runtime/build/go-build.ts'
 import { isWithin, readBounded } from './files.ts'
 
@@ -87,15 +88,10 @@ export class PublicModules {
 
 /** The modules that a go.mod or go.sum names, as in "example.com/lib@v1.0.0". */
 function listModules(file: string): string[] {
-  try {
-    const matches = readBounded(file)
-      .toString()
-      .matchAll(/(?<!\S)(\w[\w.~/-]{0,200})[ \t]+(v\d[\w.+-]{0,100})/g)
-    return [...new Set([...matches].map(([, name, version]) => `${name}@${version}`))]
-  } catch {
-    // The build explains a missing or unreadable file.
-    return []
-  }
+  // The build explains a missing or unreadable file.
+  const text = attempt(() => readBounded(file).toString())[1] ?? ''
+  const matches = text.matchAll(/(?<!\S)(\w[\w.~/-]{0,200})[ \t]+(v\d[\w.+-]{0,100})/g)
+  return [...new Set([...matches].map(([, name, version]) => `${name}@${version}`))]
 }
 
 function getDownloadPath(cache: string, module: string, type: string): string {

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, extname, join, resolve } from 'node:path'
 import { formatBinOption } from '../../../common/bin-option.ts'
-import { UserError } from '../../../common/user-error.ts'
+import { ignoreUserError, UserError } from '../../../common/user-error.ts'
 import {
   type FileFormat,
   isDenoOrBunScript,
@@ -174,12 +174,7 @@ function checkBinary(command: SpawnCommand, format: FileFormat): ResolvedCommand
 }
 
 function findOnPath(name: string, shell: Shell): SpawnCommand | undefined {
-  try {
-    return isBareName(name) ? resolveCommand([name], shell) : undefined
-  } catch (error) {
-    if (error instanceof UserError) return undefined
-    throw error
-  }
+  return isBareName(name) ? ignoreUserError(() => resolveCommand([name], shell)) : undefined
 }
 
 /** Shells don't expand the tilde in `--bin=~/x` or in quotes, and cmd.exe never does. */

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import type { ChildProcess } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { describeExit } from '../../../runtime/process/describe-exit.ts'
@@ -16,7 +17,7 @@ export type SubprocessListener = {
   onExit(description: string): void
 }
 
-const decoder = new TextDecoder('utf-8', { fatal: true })
+const decoder = new TextDecoder('utf-8')
 const newlineByte = 10
 const maxLogLineLength = 10_000
 /** How long to wait for buffered output after exit, if a grandchild keeps the pipes open. */
@@ -127,13 +128,7 @@ export class Subprocess {
   #emitLine(line: Buffer): void {
     this.#isSilent = false
     if (this.#hasEnded) return
-    let text: string | undefined
-    try {
-      text = decoder.decode(line)
-    } catch {
-      text = undefined
-    }
-    this.#listener.onStdoutLine(text)
+    this.#listener.onStdoutLine(isUtf8(line) ? decoder.decode(line) : undefined)
   }
 
   #log(line: string): void {
