@@ -1,5 +1,6 @@
-import { compareNaturally } from '../../../common/collections.ts'
+import { compareNaturally, groupBy } from '../../../common/collections.ts'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
+import { formatVerdictLabel } from '../../../render/wording/verdict-wording.ts'
 import type { Report } from '../../../report/report.ts'
 import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { ClassManifest, ClassOutcome, ClassRecord } from '../records/records.ts'
@@ -34,7 +35,7 @@ export type TypedGrade = {
 
 /** A learner's result on one task. records.ts defines the kinds. */
 export type Standing =
-  | { kind: 'graded'; task: string; report: ReportSummary }
+  | { kind: 'graded'; task: string; report: ReportSummary; match?: ShippedMatch | undefined }
   | (Exclude<ClassOutcome, { kind: 'graded' }> & { task: string })
 
 type ReportSummary = Pick<Report, 'verdict' | 'stars'> & {
@@ -44,15 +45,15 @@ type ReportSummary = Pick<Report, 'verdict' | 'stars'> & {
 }
 
 /** The part of a record that the overview needs. It's small enough to keep for every learner and task. */
-export type RecordSummary = Omit<ClassRecord, 'outcome'> & {
-  outcome:
-    | { kind: 'graded'; report: ReportSummary; match?: ShippedMatch | undefined }
-    | Exclude<ClassOutcome, { kind: 'graded' }>
-}
+export type RecordSummary = Omit<ClassRecord, 'outcome'> & { standing: Standing }
 
 export function summarizeRecord(record: ClassRecord): RecordSummary {
-  const { outcome } = record
-  if (outcome.kind !== 'graded') return { ...record, outcome }
+  const { outcome: _, ...fields } = record
+  return { ...fields, standing: toStanding(record) }
+}
+
+export function toStanding({ task, outcome }: ClassRecord): Standing {
+  if (outcome.kind !== 'graded') return { ...outcome, task }
   const { verdict, stars, checks, mistakes } = outcome.report
   const failures = checks.filter((check) => check.required && check.status === 'failed')
   const failed = failures.find(({ traffic }) => !traffic) ?? failures[0]
@@ -62,11 +63,7 @@ export function summarizeRecord(record: ClassRecord): RecordSummary {
     mistakes: mistakes.map(({ slug, title, fix }) => ({ slug, title, fix })),
     failedCheck: failed?.name,
   }
-  return { ...record, outcome: { kind: 'graded', report, match: outcome.match } }
-}
-
-export function toStanding(record: ClassRecord): Standing {
-  return { ...summarizeRecord(record).outcome, task: record.task }
+  return { kind: 'graded', task, report, match: outcome.match }
 }
 
 /** Each learner's `records` are sorted by task. The overview lists learners in natural order: s2 before s10. */
@@ -74,48 +71,48 @@ export function summarizeClass(
   records: RecordSummary[],
   manifest: ClassManifest,
   typedGrades: TypedGrade[],
-  describeVerdict: (report: ReportSummary) => string,
 ): ClassOverview {
   const tasks = new Map(records.map(({ task, title }) => [task, { task, title }]))
-  const learners = new Map<string, Standing[]>()
-  const mistakes = new Map<string, ClassOverview['mistakes'][number]>()
-  const stuck = new Map<string, ClassOverview['stuck'][number]>()
   const sorted = records.toSorted((a, b) => compareNaturally(a.learner, b.learner))
-  for (const { learner, task, outcome } of sorted) {
-    const standing: Standing =
-      outcome.kind === 'graded' ? { kind: 'graded', task, report: outcome.report } : { ...outcome, task }
-    learners.set(learner, [...(learners.get(learner) ?? []), standing])
-    if (standing.kind !== 'graded' || ['passed', 'inconclusive'].includes(standing.report.verdict)) continue
-    for (const { slug, title, fix } of standing.report.mistakes)
-      addToGroup(mistakes, `${task} ${slug}`, { task, slug, title, fix }, learner)
-    const firstFailure = standing.report.failedCheck ?? describeVerdict(standing.report)
-    addToGroup(stuck, `${task} ${firstFailure}`, { task, firstFailure }, learner)
-  }
-  const practiced = sorted.filter(({ seed, outcome }) => seed === defaultSeed && outcome.kind === 'graded')
+  const byLearner = groupBy(sorted, ({ learner }) => learner)
+  const graded = sorted.flatMap(({ learner, seed, standing }) =>
+    standing.kind === 'graded' ? { ...standing, learner, seed } : [],
+  )
+  const failing = graded.filter(({ report }) => !['passed', 'inconclusive'].includes(report.verdict))
+  const mistakes = failing.flatMap(({ learner, task, report }) =>
+    report.mistakes.map((mistake) => ({
+      key: `${task} ${mistake.slug}`,
+      learner,
+      group: { task, ...mistake },
+    })),
+  )
+  const stuck = failing.map(({ learner, task, report }) => {
+    const firstFailure = report.failedCheck ?? formatVerdictLabel(report.verdict)
+    return { key: `${task} ${firstFailure}`, learner, group: { task, firstFailure } }
+  })
+  const matches = graded.flatMap(({ learner, task, match }) => {
+    if (match === undefined) return []
+    const { file, isShort } = match
+    // The key has every field, so that a forged match can't relabel other learners' group.
+    return { key: `${task} ${file} ${isShort}`, learner, group: { task, file, isShort } }
+  })
+  const practiced = graded.filter(({ seed }) => seed === defaultSeed)
   return {
     tasks: [...tasks.values()].sort((a, b) => compareNaturally(a.task, b.task)),
-    learners: [...learners].map(([learner, standings]) => ({ learner, standings })),
-    mistakes: sortBySize(mistakes),
-    stuck: sortBySize(stuck),
-    matches: groupMatches(sorted),
+    learners: [...byLearner].map(([learner, own]) => ({
+      learner,
+      standings: own.map(({ standing }) => standing),
+    })),
+    mistakes: groupLearners(mistakes),
+    stuck: groupLearners(stuck),
+    // Short programs come last, because matching one says the least.
+    matches: groupLearners(matches).sort((a, b) => Number(a.isShort) - Number(b.isShort)),
     practiceSeedLearners: [...new Set(practiced.map(({ learner }) => learner))],
     typedGrades,
     skipped: listSkipped(records, manifest),
     isolation: records.some(({ isolation }) => isolation === 'processes') ? 'processes' : manifest.isolation,
     shard: manifest.shard,
   }
-}
-
-/** Short programs come last, because matching one says the least. */
-function groupMatches(records: RecordSummary[]): ClassOverview['matches'] {
-  const groups = new Map<string, ClassOverview['matches'][number]>()
-  for (const { learner, task, outcome } of records) {
-    if (outcome.kind !== 'graded' || outcome.match === undefined) continue
-    const { file, isShort } = outcome.match
-    // The key has every field, so that a forged match can't relabel other learners' group.
-    addToGroup(groups, `${task} ${file} ${isShort}`, { task, file, isShort }, learner)
-  }
-  return sortBySize(groups).sort((a, b) => Number(a.isShort) - Number(b.isShort))
 }
 
 function listSkipped(records: RecordSummary[], { files }: ClassManifest): SkippedFile[] {
@@ -131,19 +128,11 @@ function compareOwners({ learner: a = '' }: SkippedFile, { learner: b = '' }: Sk
   return a < b ? -1 : 1
 }
 
-function addToGroup<Group extends { learners: string[] }>(
-  groups: Map<string, Group>,
-  key: string,
-  group: Omit<Group, 'learners'>,
-  learner: string,
-): void {
-  const entry = groups.get(key) ?? ({ ...group, learners: [] as string[] } as Group)
-  entry.learners.push(learner)
-  groups.set(key, entry)
-}
-
-function sortBySize<Group extends { task: string; learners: string[] }>(groups: Map<string, Group>): Group[] {
-  return [...groups.values()].sort(
-    (a, b) => b.learners.length - a.learners.length || compareNaturally(a.task, b.task),
-  )
+/** Merges the rows that share a key. The largest groups come first. */
+function groupLearners<Group extends { task: string }>(
+  rows: { key: string; learner: string; group: Group }[],
+): (Group & { learners: string[] })[] {
+  return [...groupBy(rows, ({ key }) => key).values()]
+    .map((members) => ({ ...members[0].group, learners: members.map(({ learner }) => learner) }))
+    .sort((a, b) => b.learners.length - a.learners.length || compareNaturally(a.task, b.task))
 }

@@ -45,9 +45,7 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     isFinished: true,
     files: [],
   }
-  const html = renderClassPage(
-    summarizeClass(records.map(summarizeRecord), manifest, [], ({ verdict }) => verdict),
-  )
+  const html = renderClassPage(summarizeClass(records.map(summarizeRecord), manifest, []))
   return join(createTempDir({ 'index.html': html }), 'index.html')
 }
 

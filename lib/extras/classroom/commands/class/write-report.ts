@@ -2,7 +2,6 @@ import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { readIfExists } from '../../../../course/workspace/disk-error.ts'
 import { JunitStream } from '../../../../render/reporters/junit.ts'
-import { formatVerdictLabel } from '../../../../render/wording/verdict-wording.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
 import { buildGradebookRow, type GradebookRow } from '../../gradebook/gradebook.ts'
 import {
@@ -48,9 +47,7 @@ export async function writeClassReport(
   const { summaries, gradebook, typedGrades } = await writeLearners(folder, learners, manifest, typed, signal)
   const names = new Map(learners.flatMap(({ name, entries }) => entries.map(({ id }) => [id, name])))
   const files = manifest.files.map((file) => ({ ...file, learner: file.learner && names.get(file.learner) }))
-  const overview = summarizeClass(summaries, { ...manifest, files }, typedGrades, ({ verdict }) =>
-    formatVerdictLabel(verdict),
-  )
+  const overview = summarizeClass(summaries, { ...manifest, files }, typedGrades)
   folder.write('index.html', renderClassPage(overview))
   for (const page of listResultsPages(overview.learners))
     folder.write(page.file, renderResultsPage(overview.tasks, page.learners))
