@@ -3,12 +3,12 @@ import { expect, it } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { requireTask } from '../../../lib/course/track/resolve-task.ts'
 import { readMapping } from '../../../lib/extras/classroom/intake/mapping.ts'
-import { readWorksheets } from '../../../lib/extras/classroom/intake/worksheet.ts'
+import { readWorksheet } from '../../../lib/extras/classroom/intake/worksheet.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 
 const save = (text: string) => join(createTempDir({ 'table.csv': text }), 'table.csv')
 const readEmails = (text: string) =>
-  readWorksheets([save(text)])[0]?.participants.map(({ id, email }) => [id, email])
+  readWorksheet(save(text)).participants.map(({ id, email }) => [id, email])
 const readMap = (text: string) =>
   readMapping(save(text), (name) => requireTask(loadTrack(), name, '.')).map(
     ({ learner, task, file }) => `${learner} ${task.number} ${file}`,

@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers'
 import { inflateRawSync } from 'node:zlib'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { createDiskFullError, getErrorCode } from '../../../course/workspace/disk-error.ts'
-import { isPathTooLong, readBounded } from '../isolation/files.ts'
+import { isPathTooLong, listPrefixes, readBounded } from '../isolation/files.ts'
 import type { SkippedFile } from '../records/skipped.ts'
 
 /** The remaining quota. Shared by all of a learner's archives, and decremented as they are extracted. `files` includes folders. */
@@ -43,7 +43,8 @@ export async function extractZip(
       const path = entry.fileName
       const bytes = Math.max(entry.uncompressedSize, entry.compressedSize)
       // Extraction ignores the archive's directory entries, and creates only the folders that hold a file.
-      const folders = listFolders(path).filter((name) => !createdFolders.has(name))
+      const parents = listPrefixes(path).slice(0, -1)
+      const folders = parents.filter((name) => !createdFolders.has(name))
       const totalBytes = bytes + folders.length * folderBytes
       const fits =
         bytes <= budget.fileBytes && totalBytes <= budget.totalBytes && folders.length < budget.files
@@ -87,11 +88,6 @@ async function listEntries(zip: ZipFile, budget: ExtractionBudget): Promise<Entr
     if (!path.endsWith('/')) entries.push(entry)
   }
   return entries
-}
-
-/** For "a/b/c.ts", returns "a" and "a/b". */
-function listFolders(path: string): string[] {
-  return [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index))
 }
 
 /** A folder takes one disk block. */

@@ -1,10 +1,11 @@
 import { mkdtempSync, realpathSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve } from 'node:path'
+import { attempt } from 'es-toolkit/util'
 import { groupBy } from '../../../common/collections.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { withDiskErrors } from '../../../course/workspace/disk-error.ts'
-import { isWithin } from '../isolation/files.ts'
+import { isWithin, listPrefixes } from '../isolation/files.ts'
 import type { SkippedFile } from '../records/skipped.ts'
 import { Inventory, type NamedFile, type SubmittedFile } from './inventory.ts'
 import type { MappingRow } from './mapping.ts'
@@ -74,7 +75,8 @@ export class LearnerOpener {
     if (owner === undefined) return []
     // In a folder that learners share, one learner's files must not use up another's limits.
     const path = this.#isShared(upload, row) && inner.find((prefix) => !this.#isShared(prefix, row))
-    if (path && isRealPath(join(this.#folder, row.file))) {
+    const file = join(this.#folder, row.file)
+    if (path && attempt(() => realpathSync.native(file))[1] === file) {
       const part = new Inventory(temp)
       const entry = { path, name: basename(path), location: Buffer.from(join(this.#folder, path)) }
       if (path === row.file) part.addCopies([entry])
@@ -105,19 +107,6 @@ export class LearnerOpener {
   #isShared(path: string, { learner, file }: MappingRow): boolean {
     const rows = this.#rowsByPrefix.get(path) ?? []
     return rows.some((other) => other.learner !== learner && other.file !== file)
-  }
-}
-
-/** For "a/b.ts", returns "a" and "a/b.ts". */
-function listPrefixes(path: string): string[] {
-  return [...path.matchAll(/\/|$/g)].map(({ index }) => path.slice(0, index))
-}
-
-function isRealPath(path: string): boolean {
-  try {
-    return realpathSync.native(path) === path
-  } catch {
-    return false
   }
 }
 

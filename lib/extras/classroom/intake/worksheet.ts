@@ -12,12 +12,8 @@ const groupHeading =
   /^(group|groupe|groep|gruppe|gruppo|grupp|grupo|grupa|grup|skupina|ryhmä|csoport|группа|グループ)$/i
 const maximumHeading = /m[aáà]x|maks|massim|bestwertung/i
 
-/** Reads Moodle's grading worksheets. Throws a UserError if one is unusable. */
-export function readWorksheets(files: string[]): Worksheet[] {
-  return files.map(readWorksheet)
-}
-
-function readWorksheet(file: string): Worksheet {
+/** Reads a Moodle grading worksheet. Throws a UserError if it's unusable. */
+export function readWorksheet(file: string): Worksheet {
   function reject(problem: string): never {
     throw new UserError('no-worksheet', `Can't use ${file} as a Moodle grading worksheet: ${problem}`)
   }

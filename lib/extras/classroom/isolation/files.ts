@@ -52,3 +52,8 @@ function hidePath<Result>(access: () => Result): Result {
     throw new Error(`unreadable (${(error as NodeJS.ErrnoException).code})`)
   }
 }
+
+/** For "a/b.ts", returns "a" and "a/b.ts". */
+export function listPrefixes(path: string): string[] {
+  return [...path.matchAll(/\/|$/g)].map(({ index }) => path.slice(0, index))
+}

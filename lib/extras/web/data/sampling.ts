@@ -8,18 +8,16 @@ export function sortTimes(times: number[]): number[] {
   return [...new Set(times)].filter(Number.isFinite).sort((a, b) => a - b)
 }
 
-/** Does nothing if the series already has this value. */
-function appendChange<T>(series: TimeSeries<T>, at: number, value: T): void {
-  if (JSON.stringify(series.at(-1)?.[1]) !== JSON.stringify(value)) series.push([at, value])
-}
-
 /** Evaluates a view model at the start of the run and at each of `times`. */
 export function sampleSeries<T>(times: number[], evaluate: (at: number) => T): TimeSeries<T> {
   const series: TimeSeries<T> = []
   const sorted = sortTimes([0, ...times])
   // The first sample also stands for all earlier times, and the clock can go back into startup.
   if (times.some((at) => at <= 0)) sorted.unshift((sorted[0] ?? 0) - 1)
-  for (const at of sorted) appendChange(series, at, evaluate(at))
+  for (const at of sorted) {
+    const value = evaluate(at)
+    if (JSON.stringify(series.at(-1)?.[1]) !== JSON.stringify(value)) series.push([at, value])
+  }
   return series
 }
 

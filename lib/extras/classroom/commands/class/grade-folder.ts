@@ -16,7 +16,7 @@ import { type GradedClass, gradeClass } from '../../grade-class.ts'
 import { parsePoints } from '../../gradebook/gradebook.ts'
 import { readMapping } from '../../intake/mapping.ts'
 import type { FolderLayout } from '../../intake/roster.ts'
-import { readWorksheets } from '../../intake/worksheet.ts'
+import { readWorksheet } from '../../intake/worksheet.ts'
 import { detectIsolation, type Isolation } from '../../isolation/bubblewrap.ts'
 import { planClass } from '../../plan-class.ts'
 import { parseShard } from '../../records/shard.ts'
@@ -42,7 +42,7 @@ export async function gradeIntoReport(
     folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.flatMap((name) => requireTasks(track, name, cwd)),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
-    worksheets: readWorksheets(worksheets.map((file) => resolve(cwd, file))),
+    worksheets: worksheets.map((file) => readWorksheet(resolve(cwd, file))),
     assignments: options.assignments,
     naming: options.naming,
     points: parsePoints(points, findTask),

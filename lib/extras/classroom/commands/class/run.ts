@@ -9,7 +9,7 @@ import { formatPath, pluralize, sanitize } from '../../../../render/format/text.
 import { parsePoints } from '../../gradebook/gradebook.ts'
 import { listPhantoms } from '../../intake/export-names.ts'
 import { listLookalikes } from '../../intake/lookalikes.ts'
-import { readWorksheets } from '../../intake/worksheet.ts'
+import { readWorksheet } from '../../intake/worksheet.ts'
 import { mergeShards } from '../../merge.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import { ReportFolder } from '../../report-folder.ts'
@@ -39,7 +39,7 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   const track = loadTrack()
   const points = parsePoints(pointValues, (name) => requireTask(track, name, cwd))
   const shards = args.map((name) => new ReportFolder(resolveSymlinks(resolve(cwd, name))))
-  const sheets = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
+  const sheets = worksheets.map((file) => readWorksheet(resolve(cwd, file)))
   const report = await openReport(context, reportName)
   const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, keepEdits)
   const shardEdits = shards.flatMap(readShardEdits)
