@@ -1,26 +1,28 @@
 import { isDocument } from './unsupported.ts'
 
 /** Why a file wasn't graded, ordered from most to least likely to need the teacher's attention. */
-export const skipReasons = [
-  'not-found',
-  'unplaced',
-  'unreadable',
-  'too-large',
-  'bad-archive',
-  'symlink',
-  'special-file',
-  'no-learner',
-  'superseded',
-  'unused',
-  'unsupported',
-  'empty-folder',
-  'stub',
-  'hidden',
-  'packages',
-  'unlisted',
-] as const
+export const skipReasonText = {
+  'not-found': 'named by --map, but not a regular file in the class folder',
+  unplaced: "needs attention: may be a task's program, but wasn't graded",
+  unreadable: "can't be read",
+  'too-large': 'over the limit on file size, total size or number of files',
+  'bad-archive': 'the zip is corrupt, encrypted or too large, or has unsafe paths or too many entries',
+  symlink: 'a symbolic link',
+  'special-file': 'not a regular file',
+  'no-learner': 'not a program, and its name identifies no learner',
+  superseded: 'replaced by a later upload',
+  unused: 'not chosen for a graded task, and not imported',
+  unsupported: 'not a TypeScript, JavaScript or Go program',
+  'empty-folder': 'a folder or archive with no visible files',
+  stub: 'an unchanged stub',
+  hidden: 'hidden or operating system metadata',
+  packages: 'installed packages, read only if imported',
+  unlisted: 'too many skipped files to list for one learner',
+}
 
-export type SkipReason = (typeof skipReasons)[number]
+export type SkipReason = keyof typeof skipReasonText
+
+export const skipReasons = Object.keys(skipReasonText) as SkipReason[]
 
 /** `path` is relative to the class folder. A skipped folder is listed once, without its contents. */
 export type SkippedFile = { path: string; reason: SkipReason; learner?: string | undefined }

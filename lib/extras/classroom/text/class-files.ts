@@ -5,8 +5,8 @@ import { buildJunitSuite, type JunitSuite } from '../../../render/reporters/juni
 import { formatLateTasks, formatStamp, getTaskHeading, headings } from '../gradebook/columns.ts'
 import { type GradebookRow, stampRow } from '../gradebook/gradebook.ts'
 import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts'
-import type { SkippedFile } from '../records/skipped.ts'
-import { describeMatch, skipReasonText } from './class-wording.ts'
+import { type SkippedFile, skipReasonText } from '../records/skipped.ts'
+import { describeMatch } from './class-wording.ts'
 
 /** An error can quote any amount of a learner's text. */
 const maxNoteLength = 1000

@@ -2,7 +2,7 @@ import { groupBy } from '../../../common/collections.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../../render/format/text.ts'
 import type { ClassOverview, Standing } from '../gradebook/overview.ts'
-import { isRoutine } from '../records/skipped.ts'
+import { isRoutine, skipReasonText } from '../records/skipped.ts'
 import { maxLearnersPerPage } from '../report-folder.ts'
 import {
   copyDetectionNote,
@@ -13,7 +13,6 @@ import {
   matchesNote,
   matchesTitle,
   mistakesTitle,
-  skipReasonText,
   stuckTitle,
   typedGradesTitle,
 } from './class-wording.ts'

@@ -4,7 +4,6 @@ import { formatVerdictLabel, getVerdictBadge } from '../../../render/wording/ver
 import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { ClassOverview, Standing, TypedGrade } from '../gradebook/overview.ts'
 import type { NamingScheme } from '../intake/export-names.ts'
-import type { SkipReason } from '../records/skipped.ts'
 
 export function getStandingBadge(
   standing: Standing,
@@ -60,25 +59,6 @@ export const schemeText: Record<NamingScheme, string> = {
   classroom: 'Classroom',
   plain: 'one file or folder per learner',
   mixed: 'mixed, as already in the report',
-}
-
-export const skipReasonText: Record<SkipReason, string> = {
-  'not-found': 'named by --map, but not a regular file in the class folder',
-  unplaced: "needs attention: may be a task's program, but wasn't graded",
-  unreadable: "can't be read",
-  'too-large': 'over the limit on file size, total size or number of files',
-  'bad-archive': 'the zip is corrupt, encrypted or too large, or has unsafe paths or too many entries',
-  symlink: 'a symbolic link',
-  'special-file': 'not a regular file',
-  'no-learner': 'not a program, and its name identifies no learner',
-  superseded: 'replaced by a later upload',
-  unused: 'not chosen for a graded task, and not imported',
-  unsupported: 'not a TypeScript, JavaScript or Go program',
-  'empty-folder': 'a folder or archive with no visible files',
-  stub: 'an unchanged stub',
-  hidden: 'hidden or operating system metadata',
-  packages: 'installed packages, read only if imported',
-  unlisted: 'too many skipped files to list for one learner',
 }
 
 export const matchesTitle = 'Close matches to shipped programs'
