@@ -13,7 +13,7 @@ import {
   parseStamp,
   type RowStamp,
 } from './gradebook/columns.ts'
-import { buildGradebookRow, stampRow } from './gradebook/gradebook.ts'
+import { buildGradebookRow, type GradebookRow, stampRow } from './gradebook/gradebook.ts'
 import { selectResult } from './gradebook/policy.ts'
 import type { TypedCells } from './gradebook/typed-cells.ts'
 import { upgradeGradebook } from './gradebook/upgrade-gradebook.ts'
@@ -34,6 +34,8 @@ type Sheet = {
   columns: string[]
 }
 
+type SheetRow = Sheet & { row: CsvRow; learner: ClassLearner; stamp: RowStamp | undefined }
+
 /**
  * Returns the report's typed cells, with the edits in its gradebook applied. It writes nothing, and reading the same file
  * twice gives the same result. Throws a UserError that names a cell if it can't understand an edit.
@@ -47,9 +49,9 @@ export function readEdits(folder: ReportFolder, manifest: ClassManifest): Gradeb
   const columns = header.cells.map((cell) => ours.find((name) => normalize(name) === normalize(cell)) ?? cell)
   const sheet: Sheet = { folder, manifest, typed, path, columns }
   if (!columns.includes(headings.name))
-    reject(sheet, header, 0, `The first row should have the headings, such as "${headings.name}".`)
+    reject({ path, row: header }, 0, `The first row should have the headings, such as "${headings.name}".`)
   const repeated = columns.findIndex((name, index) => name !== '' && columns.indexOf(name) < index)
-  if (repeated >= 0) reject(sheet, header, repeated, 'Another column has the same heading.')
+  if (repeated >= 0) reject({ path, row: header }, repeated, 'Another column has the same heading.')
 
   const learners = listLearners(manifest)
   const byKey = new Map(learners.flatMap((learner) => learner.ids.map((id) => [getRowKey(id), learner])))
@@ -66,25 +68,23 @@ export function readEdits(folder: ReportFolder, manifest: ClassManifest): Gradeb
     const learner = stamp ? byKey.get(stamp.key) : (named ?? findRespelled(learners, name))
     if (learner === undefined && stamp && named)
       reject(
-        sheet,
-        row,
+        { path, row },
         columns.indexOf(headings.stamp),
         'That column must stay as we wrote it. Undo the change.',
       )
-    if (learner === undefined) reject(sheet, row, nameColumn, describeUnknownName(name))
+    if (learner === undefined) reject({ path, row }, nameColumn, describeUnknownName(name))
     if (!mayBeSameName(learner, name) || (named && named !== learner))
       reject(
-        sheet,
-        row,
+        { path, row },
         nameColumn,
         `The row's "${headings.stamp}" is that of ${learner.name}. Restore the name, and sort only whole rows.`,
       )
     const key = stamp?.key ?? learner.name
-    if (seen.has(key)) reject(sheet, row, nameColumn, 'An earlier row has the same learner.')
+    if (seen.has(key)) reject({ path, row }, nameColumn, 'An earlier row has the same learner.')
     seen.add(key)
     isStamped &&= stamp !== undefined
-    readGrades(sheet, row, learner, stamp)
-    readTexts(sheet, row, learner, stamp)
+    readGrades({ ...sheet, row, learner, stamp })
+    readTexts({ ...sheet, row, learner, stamp })
   }
   return { typed, isStamped }
 }
@@ -112,43 +112,34 @@ function mayBeSameName({ name, entries }: ClassLearner, cell: string): boolean {
   return names.some((own) => /[^ -~]|^[^a-z]*$/i.test(own) || getLetters(cell).endsWith(getLetters(own)))
 }
 
-function readGrades(sheet: Sheet, row: CsvRow, learner: ClassLearner, stamp: RowStamp | undefined): void {
-  const { manifest, columns } = sheet
-  const written = (stamp ?? recomputeStamp(sheet, learner)).grades
+function readGrades(sheetRow: SheetRow): void {
+  const { manifest, columns, row, stamp } = sheetRow
+  const written = (stamp ?? recomputeStamp(sheetRow)).grades
   const values: string[] = []
   for (const task of manifest.tasks) {
     const index = columns.indexOf(getTaskHeading(task))
     if (index < 0) continue
     const value = parseGrade(row.cells[index] ?? '')
     if (value === undefined)
-      reject(sheet, row, index, 'Expected points with up to two decimals, EX for excused work, or nothing.')
+      reject(sheetRow, index, 'Expected points with up to two decimals, EX for excused work, or nothing.')
     values.push(value)
     const before = written.get(task.task) ?? { value: '', isTyped: false }
-    applyGrade(sheet, { row, index, learner, stamp, task: task.task, value, before })
+    applyGrade(sheetRow, { index, task: task.task, value, before })
   }
-  if (stamp || manifest.isFinished) checkTotal(sheet, row, values, written)
+  if (stamp || manifest.isFinished) checkTotal(sheetRow, values, written)
 }
 
 /** `before` is what we wrote in the cell, and `value` is what it has now. */
-type GradeCell = {
-  row: CsvRow
-  index: number
-  learner: ClassLearner
-  stamp: RowStamp | undefined
-  task: string
-  value: string
-  before: { value: string; isTyped: boolean }
-}
+type GradeCell = { index: number; task: string; value: string; before: { value: string; isTyped: boolean } }
 
-function applyGrade(sheet: Sheet, { row, index, learner, stamp, task, value, before }: GradeCell): void {
-  const { folder, manifest, typed } = sheet
+function applyGrade(sheetRow: SheetRow, { index, task, value, before }: GradeCell): void {
+  const { folder, manifest, typed, learner, stamp } = sheetRow
   const current = typed.find(learner, 'grade', task)
   const isOverruled = current && !current.isFromShard && getRowKey(current.learner) === stamp?.key
   const mayBeOutdated = value === before.value || (value === '' && !before.isTyped)
   if (mayBeOutdated && isOverruled && current.value !== value)
     reject(
-      sheet,
-      row,
+      sheetRow,
       index,
       `You changed that cell to "${current.value}" after this copy was opened, so the two disagree. ` +
         'Delete the row, run the command again, and type any correction into the new file.',
@@ -158,8 +149,7 @@ function applyGrade(sheet: Sheet, { row, index, learner, stamp, task, value, bef
   if (stamp === undefined && !manifest.isFinished) {
     if (value === '') return
     reject(
-      sheet,
-      row,
+      sheetRow,
       index,
       "The last run didn't finish, so that may be your grade or an outdated one. Move the file away, and type your grades into the new one.",
     )
@@ -172,26 +162,32 @@ function applyGrade(sheet: Sheet, { row, index, learner, stamp, task, value, bef
 }
 
 /** The total may be the sum of the row's grades, as they are or as we wrote them. */
-function checkTotal(sheet: Sheet, row: CsvRow, values: string[], written: RowStamp['grades']): void {
-  const totalColumn = sheet.columns.indexOf(headings.total)
-  const total = parseGrade(row.cells[totalColumn] ?? '')
+function checkTotal(sheetRow: SheetRow, values: string[], written: RowStamp['grades']): void {
+  const totalColumn = sheetRow.columns.indexOf(headings.total)
+  const total = parseGrade(sheetRow.row.cells[totalColumn] ?? '')
   const sums = [values, [...written.values()].map(({ value }) => value)].map((all) =>
     sum(all.map((value) => Number(value) || 0)).toFixed(2),
   )
   if (total !== '' && !sums.includes(Number(total).toFixed(2)))
     reject(
-      sheet,
-      row,
+      sheetRow,
       totalColumn,
       "That column is the sum of the tasks. Clear the cell, and type the grade in a task's column.",
     )
 }
 
 /** Without a stamp, what we wrote is what the saved attempts give. */
-function recomputeStamp({ folder, manifest, typed }: Sheet, learner: ClassLearner): RowStamp {
+function recomputeStamp({ folder, manifest, typed, learner }: SheetRow): RowStamp {
+  return stampRow(readGradebookRow({ folder, manifest, typed }, learner), manifest.tasks)
+}
+
+export function readGradebookRow(
+  { folder, manifest, typed }: Pick<Sheet, 'folder' | 'manifest' | 'typed'>,
+  learner: ClassLearner,
+): GradebookRow {
   const history = folder.readHistory(learner, manifest)
   const records = manifest.tasks.map((task) => selectResult(learner, task, history))
-  return stampRow(buildGradebookRow(learner, manifest.tasks, records, typed), manifest.tasks)
+  return buildGradebookRow(learner, manifest.tasks, records, typed)
 }
 
 /** Returns the grade as we write it. A third decimal is rejected, because "1,000" may mean one or a thousand. */
@@ -203,8 +199,8 @@ function parseGrade(cell: string): string | undefined {
 }
 
 /** Keeps an ID, a section, and the teacher's own columns, such as comments. */
-function readTexts(sheet: Sheet, row: CsvRow, learner: ClassLearner, stamp: RowStamp | undefined): void {
-  const { manifest, typed, columns } = sheet
+function readTexts(sheetRow: SheetRow): void {
+  const { manifest, typed, columns, row, learner, stamp } = sheetRow
   const others = new Set([
     headings.name,
     headings.total,
@@ -223,12 +219,11 @@ function readTexts(sheet: Sheet, row: CsvRow, learner: ClassLearner, stamp: RowS
     if (value === '' || isOurText(learner, column, value)) typed.delete(learner, 'text', column)
     else if (isGarbled(column + value))
       reject(
-        sheet,
-        row,
+        sheetRow,
         index,
         'The file isn\'t UTF-8, so some letters are unreadable. Save it as "CSV UTF-8".',
       )
-    else if (column === '') reject(sheet, row, index, 'Give its column a heading.')
+    else if (column === '') reject(sheetRow, index, 'Give its column a heading.')
     else if (value !== typed.find(learner, 'text', column)?.value)
       typed.set(learner, { kind: 'text', column, value, attempts: [] })
   }
@@ -241,14 +236,14 @@ function isOurText({ entries, account }: ClassLearner, column: string, value: st
   return column === headings.id && ids.some((id) => Number(id) === Number(value) || /\dE\+\d/.test(value))
 }
 
-function reject({ path }: Sheet, { number, cells }: CsvRow, index: number, advice: string): never {
+function reject({ path, row }: Pick<SheetRow, 'path' | 'row'>, index: number, advice: string): never {
   const getLetters = (column: number): string =>
     (column < 26 ? '' : getLetters(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26))
-  const cell = `${getLetters(index)}${number}`
+  const cell = `${getLetters(index)}${row.number}`
   throw new UserError(
     'unclear-edit',
     sanitize(
-      `Can't understand "${cells[index] ?? ''}" in cell ${cell} of ${path}, so that file is unchanged. ${advice}`,
+      `Can't understand "${row.cells[index] ?? ''}" in cell ${cell} of ${path}, so that file is unchanged. ${advice}`,
     ),
   )
 }

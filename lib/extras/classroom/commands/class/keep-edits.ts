@@ -1,10 +1,8 @@
 import { UserError } from '../../../../common/user-error.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
-import { buildGradebookRow } from '../../gradebook/gradebook.ts'
-import { selectResult } from '../../gradebook/policy.ts'
 import type { TypedCell } from '../../gradebook/typed-cells.ts'
 import { listLearners, listRetiredIds } from '../../intake/learners.ts'
-import { readEdits } from '../../read-edits.ts'
+import { readEdits, readGradebookRow } from '../../read-edits.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import type { ReportFolder } from '../../report-folder.ts'
 import { renderGradebookCsv } from '../../text/class-files.ts'
@@ -31,11 +29,7 @@ export function keepEdits(folder: ReportFolder, next: ClassManifest): void {
     ids.every((id) => !retired.has(id) && nextNames.get(id) === name),
   )
   if (isStamped && remaining.length === learners.length) return
-  const rows = remaining.map((learner) => {
-    const history = folder.readHistory(learner, manifest)
-    const records = manifest.tasks.map((task) => selectResult(learner, task, history))
-    return buildGradebookRow(learner, manifest.tasks, records, typed)
-  })
+  const rows = remaining.map((learner) => readGradebookRow({ folder, manifest, typed }, learner))
   folder.write(gradebookFile, renderGradebookCsv(manifest.tasks, rows))
 }
 
