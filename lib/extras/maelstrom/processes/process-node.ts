@@ -36,7 +36,7 @@ export class ProcessNode implements ProgramInstance {
   readonly id: string
   readonly stackTrace = new FirstStackTrace()
   readonly poller: StatePoller
-  readonly #child: Subprocess
+  readonly child: Subprocess
   readonly #stdio: StdioNode
   readonly #interrupt: (action: () => void) => void
   #host: NodeHost | undefined
@@ -61,7 +61,7 @@ export class ProcessNode implements ProgramInstance {
     const reportRace = (accesses: RacingAccess[] | undefined) =>
       accesses &&
       onRace({ node: id, accesses: accesses.map((access) => addSourceLine(access, command.program)) })
-    this.#child = new Subprocess(command, {
+    this.child = new Subprocess(command, {
       onStdoutLine: (text) => this.#enqueue(() => this.#handleLine(text)),
       onStderrLine: (line) => {
         reportRace(races.add(line))
@@ -82,9 +82,9 @@ export class ProcessNode implements ProgramInstance {
         fail: (error, during) => this.#fail((error as Error).message, during),
       },
       {
-        writeLine: (line) => this.#child.write(line),
+        writeLine: (line) => this.child.write(line),
         after: (ms, task) => setTimeout(() => this.#enqueue(task), ms).unref(),
-        describeSilence: () => this.#child.describeSilence(),
+        describeSilence: () => this.child.describeSilence(),
       },
     )
     this.poller = new StatePoller({
@@ -105,21 +105,13 @@ export class ProcessNode implements ProgramInstance {
   }
 
   describeInitTimeout(ms: number): string {
-    return `${this.id} didn't reply to "init" with "init_ok" within ${ms / 1000} s${this.#child.describeSilence()}`
-  }
-
-  get processGroup(): number | undefined {
-    return this.#child.processGroup
-  }
-
-  sampleCpuWaitMs(): number {
-    return this.#child.sampleCpuWaitMs()
+    return `${this.id} didn't reply to "init" with "init_ok" within ${ms / 1000} s${this.child.describeSilence()}`
   }
 
   /** Kills the whole process group. */
   async kill(): Promise<void> {
     this.poller.stop()
-    await this.#child.kill()
+    await this.child.kill()
   }
 
   attach(host: NodeHost): this {
@@ -205,7 +197,7 @@ export class ProcessNode implements ProgramInstance {
 
   applyFault(fault: 'crash' | 'pause' | 'resume'): void {
     if (fault === 'crash') void this.kill()
-    else this.#child.signal(fault === 'pause' ? 'SIGSTOP' : 'SIGCONT')
+    else this.child.signal(fault === 'pause' ? 'SIGSTOP' : 'SIGCONT')
   }
 
   #handleLine(text: string | undefined): void {

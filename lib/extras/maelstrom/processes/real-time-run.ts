@@ -131,7 +131,7 @@ export class RealTimeRun {
   async execute(): Promise<void> {
     if (this.#end !== undefined) return
     const { nodes, operations } = this.#plan
-    const sampleCpuWaitMs = () => Math.max(...this.#processes.map((node) => node.sampleCpuWaitMs()))
+    const sampleCpuWaitMs = () => Math.max(...this.#processes.map((node) => node.child.sampleCpuWaitMs()))
     // Discard the CPU wait accumulated during startup.
     sampleCpuWaitMs()
     const sampling = setInterval(() => {
@@ -173,7 +173,7 @@ export class RealTimeRun {
   /** Records the wall-clock offset as each node's skew, so that checks can reconstruct the nodes' clocks. */
   async stop(): Promise<TimedTrace> {
     await Promise.all(this.#processes.map((node) => node.kill()))
-    for (const { processGroup } of this.#processes) this.#host.onExit(processGroup)
+    for (const { child } of this.#processes) this.#host.onExit(child.processGroup)
     const plan = { ...this.#plan, skew: Object.fromEntries(this.#plan.nodes.map((id) => [id, this.#skew])) }
     const events = this.#options.isGraded
       ? normalizeRealTimeEvents(this.#recorder.events, plan, this.#sharedPolls)
@@ -193,7 +193,7 @@ export class RealTimeRun {
   }
 
   #monitorStarvation(): () => number[] {
-    const getGroups = () => this.#processes.map((node) => node.processGroup)
+    const getGroups = () => this.#processes.map((node) => node.child.processGroup)
     return monitorStarvation(getGroups, () => this.#host.now())
   }
 
@@ -294,7 +294,7 @@ export class RealTimeRun {
       },
       skipsIdlePolls: this.#options.skipsIdlePolls === true,
     })
-    this.#host.onSpawn(node.processGroup)
+    this.#host.onSpawn(node.child.processGroup)
     this.#processes.push(node)
     this.#unused.add(node)
     return node

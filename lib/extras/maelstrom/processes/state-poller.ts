@@ -19,10 +19,10 @@ export class StatePoller {
   replies: Body[] = []
   /** Undefined unless a poll is in flight. */
   startedAt: number | undefined
+  isPaused = false
   readonly #node: PolledNode
   readonly #durations: number[] = []
   #pollsDue = 1
-  #isPaused = false
   #timer: NodeJS.Timeout | undefined
   #inbox: 'empty' | 'waiting' | 'overdue' = 'empty'
   /** The number of consecutive polls that have kept a message waiting. */
@@ -31,10 +31,6 @@ export class StatePoller {
 
   constructor(node: PolledNode) {
     this.#node = node
-  }
-
-  get isPaused(): boolean {
-    return this.#isPaused
   }
 
   get pollCount(): number {
@@ -66,7 +62,7 @@ export class StatePoller {
   }
 
   pollIfDue(requests: readonly Body[], onComplete: () => void): void {
-    if (this.startedAt !== undefined || this.#pollsDue === 0 || this.#isPaused) return
+    if (this.startedAt !== undefined || this.#pollsDue === 0 || this.isPaused) return
     const startedAt = this.#node.now()
     this.startedAt = startedAt
     this.#pollsDue--
@@ -91,12 +87,12 @@ export class StatePoller {
     this.#durations.push(durationMs)
     this.#maxStreak = Math.max(this.#maxStreak, this.#streak + 1)
     this.#streak = this.#inbox === 'waiting' ? this.#streak + 1 : 0
-    this.#isPaused = this.#inbox === 'overdue'
+    this.isPaused = this.#inbox === 'overdue'
     this.#inbox = 'empty'
-    if (this.#node.skipsIdlePolls && !this.#isPaused) return
+    if (this.#node.skipsIdlePolls && !this.isPaused) return
     // The node gets back the time that the poll took.
-    this.#timer = this.#node.after(this.#isPaused ? Math.min(durationMs, maxPauseMs) : idlePollMs, () => {
-      this.#isPaused = false
+    this.#timer = this.#node.after(this.isPaused ? Math.min(durationMs, maxPauseMs) : idlePollMs, () => {
+      this.isPaused = false
       this.request(1)
     })
   }
