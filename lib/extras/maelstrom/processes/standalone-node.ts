@@ -1,4 +1,5 @@
 import { format } from 'node:util'
+import { attempt } from 'es-toolkit/util'
 import type { Node } from '../../../simulator/node/api.ts'
 import type { NodePort } from '../../../simulator/node/port.ts'
 import { createRuntime, type NodeRuntime } from '../../../simulator/node/runtime.ts'
@@ -11,8 +12,6 @@ import { defaultCaps } from '../../../simulator/trace/plan.ts'
 export type StandaloneHost = Pick<NodePort, 'now' | 'random' | 'log' | 'fail'> & {
   /** Writes one serialized message. */
   write(line: string): void
-  /** Starts a timer and returns a function that cancels it. */
-  after(ms: number, task: () => void): () => void
 }
 
 /** Adapts a learner's program to Maelstrom's JSON-lines protocol. The program starts when `init` arrives. */
@@ -46,8 +45,8 @@ export class StandaloneNode {
   }
 
   #start(id: string, nodeIds: string[]): void {
-    const { after, now, random, log, fail } = this.#host
-    const timers = new Map<number, () => void>()
+    const { now, random, log, fail } = this.#host
+    const timers = new Map<number, NodeJS.Timeout>()
     const runtime = createRuntime({
       id,
       nodeIds,
@@ -64,22 +63,21 @@ export class StandaloneNode {
               ? copied.detail
               : `the message exceeds ${defaultCaps.messageBytes} bytes`,
           )
-        const { msg_id: _id, ...fields } = copied.body
-        const ids = {
-          ...(msgId !== undefined && { msg_id: msgId }),
-          ...(inReplyTo !== undefined && { in_reply_to: inReplyTo }),
-        }
-        this.#write(id, dest, { ...fields, ...ids })
+        this.#write(id, dest, {
+          ...copied.body,
+          msg_id: msgId,
+          in_reply_to: inReplyTo ?? copied.body.in_reply_to,
+        })
       },
       setTimer(timer, ms) {
         const fire = () => {
           timers.delete(timer)
           runtime.fireTimer(timer)
         }
-        timers.set(timer, after(ms, fire))
+        timers.set(timer, setTimeout(fire, ms))
       },
       clearTimer(timer) {
-        timers.get(timer)?.()
+        clearTimeout(timers.get(timer))
         timers.delete(timer)
       },
       dropMessage() {},
@@ -94,10 +92,6 @@ export class StandaloneNode {
 }
 
 function parseMessage(line: string): Message | undefined {
-  try {
-    const message = JSON.parse(line) as Message
-    return typeof message.src === 'string' && typeof message.body.type === 'string' ? message : undefined
-  } catch {
-    return undefined
-  }
+  const [, message] = attempt(() => JSON.parse(line) as Message)
+  return typeof message?.src === 'string' && typeof message.body?.type === 'string' ? message : undefined
 }

@@ -62,10 +62,6 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
       log: context.notify,
       now: Date.now,
       random: Math.random,
-      after(ms, task) {
-        const timer = setTimeout(task, ms)
-        return () => clearTimeout(timer)
-      },
       fail,
     })
     // One chunk can hold several lines. Drain microtasks between messages, as the simulator does.
