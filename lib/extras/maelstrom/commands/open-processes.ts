@@ -1,4 +1,5 @@
 import type { CliContext } from '../../../cli/process/context.ts'
+import { killGroupsSync } from '../../../runtime/process/process-group.ts'
 import { Reaper } from '../../../runtime/sandbox/reaper.ts'
 import { RealTimeRunner } from '../processes/real-time-runner.ts'
 import type { SpawnCommand } from '../processes/subprocess.ts'
@@ -9,15 +10,24 @@ export function openProcesses(
   { now, onExit }: Pick<CliContext, 'now' | 'onExit'>,
 ): RealTimeRunner {
   const reaper = new Reaper(process.platform)
-  const processes = new RealTimeRunner(command, {
-    now,
-    date: Date.now,
-    onSpawn: (group) => reaper.watch(group),
-    onExit: (group) => reaper.unwatch(group),
-  })
+  const groups = new Set<number | undefined>()
+  let isClosed = false
   onExit(() => {
-    processes.close()
+    isClosed = true
+    killGroupsSync(groups)
     reaper.close()
   })
-  return processes
+  return new RealTimeRunner(command, {
+    now,
+    date: Date.now,
+    onSpawn(group) {
+      reaper.watch(group)
+      groups.add(group)
+      if (isClosed) killGroupsSync([group])
+    },
+    onExit(group) {
+      reaper.unwatch(group)
+      groups.delete(group)
+    },
+  })
 }

@@ -1,4 +1,3 @@
-import { killGroupsSync } from '../../../runtime/process/process-group.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../../simulator/trace/trace.ts'
 import { diagnoseStorm } from './message-loop.ts'
@@ -10,29 +9,10 @@ import { removeUnsupportedFaults } from './unsupported-faults.ts'
 export class RealTimeRunner {
   readonly #command: SpawnCommand
   readonly #host: RealTimeHost
-  readonly #groups = new Set<number | undefined>()
-  #isClosed = false
 
   constructor(command: SpawnCommand, host: RealTimeHost) {
     this.#command = command
-    this.#host = {
-      ...host,
-      onSpawn: (group) => {
-        host.onSpawn(group)
-        this.#groups.add(group)
-        if (this.#isClosed) killGroupsSync([group])
-      },
-      onExit: (group) => {
-        host.onExit(group)
-        this.#groups.delete(group)
-      },
-    }
-  }
-
-  /** Kills all running processes. */
-  close(): void {
-    this.#isClosed = true
-    killGroupsSync(this.#groups)
+    this.#host = host
   }
 
   /** Looks for a message loop behind a failed run. It starts processes, so no run should be in progress. */
