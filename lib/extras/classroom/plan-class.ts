@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
@@ -180,10 +180,7 @@ function describeRun(
 function hashClass({ learners }: Roster, mapping: MappingRow[]): string {
   const uploads = learners.map(({ name, uploads }) => [name, uploads.map(({ path }) => path)])
   const rows = mapping.map(({ learner, task, file }) => [learner, task.number, file])
-  return createHash('sha256')
-    .update(JSON.stringify([uploads, rows]))
-    .digest('hex')
-    .slice(0, 12)
+  return hash('sha256', JSON.stringify([uploads, rows])).slice(0, 12)
 }
 
 function checkShardOptions({ tasks, seed, folder, report }: ClassOptions): void {

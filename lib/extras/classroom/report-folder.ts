@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { appendFileSync, existsSync, lstatSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chunk } from 'es-toolkit/array'
@@ -119,7 +119,7 @@ export class ReportFolder {
     // Parsing would drop the fields of a saved report that the schema lacks.
     if (!isAttemptFile(data)) return undefined
     const json = text.slice(text.indexOf(attemptKey) + attemptKey.length, -1)
-    return sha256(json) === data.sha256 ? data.attempt : undefined
+    return hash('sha256', json) === data.sha256 ? data.attempt : undefined
   }
 
   readHistory({ entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
@@ -211,7 +211,7 @@ export class ReportFolder {
   }
 
   #getStagingPath(name: string): string {
-    return join(this.#staging, `${transientPrefix}${sha256(name).slice(0, 16)}.tmp`)
+    return join(this.#staging, `${transientPrefix}${hash('sha256', name).slice(0, 16)}.tmp`)
   }
 
   #change(file: string, action: () => void): void {
@@ -242,7 +242,7 @@ export function listResultsPages<Learner>(learners: Learner[]): { file: string; 
 
 const attemptKey = '"attempt":'
 const addChecksum = (json: string): string =>
-  `{"format":"${reportFormat}","sha256":"${sha256(json)}",${attemptKey}${json}}`
+  `{"format":"${reportFormat}","sha256":"${hash('sha256', json)}",${attemptKey}${json}}`
 const isAttemptFile = (data: unknown): data is AttemptFile => attemptFileSchema.safeParse(data).success
 
 export const getAttemptsFolder = (id: string) => join('graded', toFileName(id))
@@ -258,7 +258,7 @@ function toFileName(learner: string): string {
     .replace(/[^a-z0-9.-]+/g, '-')
     .replace(/^[.-]+/, '')
   // The hash is too long for a learner to find a display name that collides with a classmate's.
-  return `${slug.slice(0, 60) || 'learner'}-${sha256(learner).slice(0, 20)}`
+  return `${slug.slice(0, 60) || 'learner'}-${hash('sha256', learner).slice(0, 20)}`
 }
 
 /** Names the file for Moodle to import after its worksheet. A shard has only some of the grades, so it has none. */
@@ -280,5 +280,3 @@ function listOutputs(manifest: ClassManifest): Set<string> {
   ]
   return new Set([manifestFile, ...summaryFiles, ...pages, ...listMoodleFiles(manifest).values()])
 }
-
-const sha256 = (data: string) => createHash('sha256').update(data).digest('hex')

@@ -2,7 +2,7 @@
  * The columns of gradebook.csv, which is both an export and the place where a teacher types grades. Canvas requires the
  * first three. It offers every other column as a new assignment, unless the heading contains "Final Points".
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { ClassTask } from '../records/records.ts'
 
 export const gradebookFile = 'gradebook.csv'
@@ -32,8 +32,7 @@ export type RowStamp = {
   grades: Map<string, { value: string; isTyped: boolean }>
 }
 
-export const getRowKey = (id: string): string =>
-  `r${createHash('sha256').update(id).digest('hex').slice(0, 12)}`
+export const getRowKey = (id: string): string => `r${hash('sha256', id).slice(0, 12)}`
 
 /** Such as "r0a1b2c3d4e5f 1.1=10 1.2=5* +". The star marks a typed grade, and the plus a row with typed text. */
 export function formatStamp({ key, grades, hasTexts }: RowStamp): string {

@@ -1,5 +1,5 @@
 // Writes the files that Moodle's "Upload grading worksheet" takes.
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync, readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { sum } from '../../../../common/collections.ts'
@@ -43,13 +43,13 @@ export function writeMoodleFiles(
       return [identifier, grade === undefined || grade > maxGrade ? '' : String(grade), modified]
     })
     const text = byteOrderMark + renderCsv([sheet.headings, ...rows])
-    const copy = setAsideEdited(folder, file, [sheet.checksum, sha256(text)])
+    const copy = setAsideEdited(folder, file, [sheet.checksum, hash('sha256', text)])
     if (copy)
       notify(
         `${file} had changed, so it's now ${copy}. For a grade to count in the new file, type it into gradebook.csv.`,
       )
     folder.write(file, text)
-    return { ...sheet, checksum: sha256(text) }
+    return { ...sheet, checksum: hash('sha256', text) }
   })
   return { ...manifest, worksheets }
 }
@@ -87,11 +87,12 @@ function setAsideEdited(
 ): string | undefined {
   const path = join(folder.path, file)
   if (!existsSync(path)) return undefined
-  const checksum = sha256(withDiskErrors(path, () => readFileSync(path)))
+  const checksum = hash(
+    'sha256',
+    withDiskErrors(path, () => readFileSync(path)),
+  )
   if (checksums.includes(checksum)) return undefined
   const copy = `edited-${checksum.slice(0, 8)}-${file}`
   withDiskErrors(path, () => renameSync(path, join(folder.path, copy)))
   return copy
 }
-
-const sha256 = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex')
