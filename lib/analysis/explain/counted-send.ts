@@ -36,12 +36,8 @@ export function citeCountedSend(run: Run, violation: Violation, picture: Picture
 function listTypical(run: Run, messages: SentMessage[], costOf: (message: SentMessage) => number) {
   const findCostliest = (groups: Map<unknown, SentMessage[]>) =>
     maxBy([...groups.values()], (group) => sum(group.map(costOf))) ?? []
-  const findHandledType = ({ event }: SentMessage) => {
-    const trigger = run.trace.events[event.cause ?? -1]
-    return trigger?.kind === 'deliver' ? run.messageOf(trigger).event.body.type : undefined
-  }
   const ofType = findCostliest(groupBy(messages, ({ event }) => event.body.type))
-  const group = findCostliest(groupBy(ofType, findHandledType))
+  const group = findCostliest(groupBy(ofType, (message) => run.triggerOf(message).body?.type))
   const meanCost = sum(group.map(costOf)) / group.length
   return group.filter((message) => costOf(message) >= meanCost / 2)
 }

@@ -49,7 +49,7 @@ export function describeStep(cited: Step, run: Run, value?: Value): ExplainedEve
   const isRedundant = restatesMessage !== undefined && restatesMessage.value === cited.value
   const remark = isRedundant ? passesIf && counterfactuals[passesIf] : text
   const node = event.kind === 'deliver' ? event.dest : event.src
-  const arrow = { ...describeArrow(message, event, toPayload(value, run)), remark }
+  const arrow = { ...describeArrow(message, event, run.replicas.payloadOf(value)), remark }
   return { ...base, node, kind: 'message', arrow: spellOutError(arrow, message.event.body) }
 }
 
@@ -73,12 +73,6 @@ function describeArrow(
     return { from: src, to: dest, label, outcome: 'dropped', dropReason: dropLabels[drop.reason] + size }
   }
   return { from: src, to: dest, label, outcome: event.kind === 'deliver' ? 'delivered' : 'in-flight' }
-}
-
-/** Messages carry a store entry's value, not its ID. */
-function toPayload(value: Value | undefined, { index }: Run): Value | undefined {
-  const payload = value === undefined ? undefined : (index.replicaState.get(value)?.record?.value ?? value)
-  return typeof payload === 'string' || typeof payload === 'number' ? payload : undefined
 }
 
 const faultKinds = ['crash', 'start', 'pause', 'resume', 'clock', 'partition', 'heal'] as const

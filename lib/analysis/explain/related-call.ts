@@ -35,10 +35,7 @@ export function listExchangeCalls(
   calls: CallIndex,
 ): RecordedCall[] {
   const { run } = calls
-  const messages = steps.flatMap(({ showsCode, eventId = -1 }) => {
-    const event = run.trace.events[eventId]
-    return showsCode && event && 'message' in event ? (run.index.sent[event.message] ?? []) : []
-  })
+  const messages = steps.flatMap(({ showsCode, eventId }) => (showsCode && run.messageAt(eventId)) || [])
   const requests = messages.filter(
     (message) => !message.isReply && !messages.some((other) => other === run.triggerOf(message).message),
   )

@@ -40,9 +40,8 @@ export function selectCalls(subject: Subject, calls: CallIndex): CallSelection {
 
 /** Whether a peer sent `node` the value in a message that it has no handler for. No code that ran can show that. */
 function lacksHandler(node: string, { steps }: Subject, { run }: CallIndex): boolean {
-  return steps.some(({ link, value, eventId = -1 }) => {
-    const event = run.trace.events[eventId]
-    const message = event && 'message' in event ? run.index.sent[event.message] : undefined
+  return steps.some(({ link, value, eventId }) => {
+    const message = run.messageAt(eventId)
     return link?.to === node && value !== undefined && message !== undefined && hasNoHandler(message)
   })
 }

@@ -4,12 +4,13 @@ import { groupBy } from '../../common/collections.ts'
 import { formatTime, formatValue } from '../../common/format.ts'
 import { type Finding, fail, failRequest, holds, skip } from '../../rules/checks/finding.ts'
 import type { Run } from '../../rules/checks/run.ts'
+import { getFaultTimes } from '../../rules/checks/settled-intervals.ts'
 import { step } from '../../rules/checks/steps.ts'
 import { sumDeltas } from '../../rules/checks/store/counter.ts'
 import { findUnremovedWrites } from '../../rules/checks/values/set-workload.ts'
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
-import { faultTimeFields, type ObserverConfig, selectPart } from '../../simulator/trace/plan.ts'
+import { type ObserverConfig, selectPart } from '../../simulator/trace/plan.ts'
 import { containsValue, isAcknowledged, type Operation } from '../../simulator/trace/trace-index.ts'
 
 /** Requires the live nodes' last reads to agree, and to have the acknowledged writes, if those came after the deadline for convergence. */
@@ -72,9 +73,7 @@ const unobservedNote = "The workbench didn't read the nodes in this run."
 
 /** When the last update had been answered, and the last fault had ended. */
 function findQuietTime({ plan }: Run, updates: Operation[]): number {
-  const faultTimes = plan.faults.flatMap((fault) =>
-    Object.entries(fault).flatMap(([field, at]) => (faultTimeFields.includes(field) ? Number(at) : [])),
-  )
+  const faultTimes = plan.faults.flatMap(getFaultTimes)
   const updateTimes = updates.map(({ invokedAt, reply }) => reply?.at ?? invokedAt)
   return Math.max(plan.faultFreeAt ?? 0, ...faultTimes, ...updateTimes)
 }

@@ -1,5 +1,5 @@
 import type { Run } from '../../rules/checks/run.ts'
-import { faultTimeFields } from '../../simulator/trace/plan.ts'
+import { getFaultTimes } from '../../rules/checks/settled-intervals.ts'
 
 /**
  * Whether a run that was stopped early had been free of writes and faults for `ms`, with none still to come. A convergence
@@ -14,9 +14,7 @@ export function hasSettledFor(run: Run, ms: number): boolean {
   const times = [
     faultFreeAt,
     ...operations.flatMap(({ at, body }) => (body.type !== readType && at !== finalReadAt ? at : [])),
-    ...faults.flatMap((fault) =>
-      Object.entries(fault).flatMap(([field, at]) => (faultTimeFields.includes(field) ? Number(at) : [])),
-    ),
+    ...faults.flatMap(getFaultTimes),
     // Some deadlines count from the ack.
     ...run
       .requests()

@@ -7,20 +7,16 @@ import { solutionsFolder } from '../../course/track/solutions.ts'
 import { hasComparableTasks, isOptional, type Task } from '../../course/track/task.ts'
 import { getExitReason } from '../../report/exit-reason.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import type { Grader } from '../../rules/grader/grader.ts'
 import type { Debrief, DebriefContext, PassedPrograms, PlanBuilder } from '../../rules/grader/lesson.ts'
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { GradingContext } from '../evaluate/fairness.ts'
 import { runEarlierProgram, runOurProgram, runProgram } from './programs.ts'
 
-type DebriefInput = {
-  task: Task
-  grader: Grader
+type DebriefInput = GradingContext & {
   file: string
   bundled: BundleResult
   seed: number
-  sandbox: ProgramRunner
   passed: PassedPrograms
   /** The runs of the scenarios that the task's debrief lists. Undefined after grading in real time. */
   gradedRuns: Run[] | undefined

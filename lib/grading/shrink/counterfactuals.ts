@@ -2,26 +2,21 @@ import type { Run } from '../../rules/checks/run.ts'
 import { sortSteps } from '../../rules/checks/step-order.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
 import { isLost } from '../../rules/checks/values/link-traffic.ts'
-import type { Grader } from '../../rules/grader/grader.ts'
 import { labelMessages } from '../../rules/scenarios/messages.ts'
-import type { Bundle } from '../../runtime/program/source-location.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { isHeader } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, type FailedCheck, type FailingRun, hasFailed } from '../evaluate/evaluate.ts'
 import { getPlanCaps } from '../evaluate/heavy-runs.ts'
-import { runAndCheck } from '../evaluate/run-and-check.ts'
+import { type ProgramUnderTest, runAndCheck } from '../evaluate/run-and-check.ts'
 import { createRerunBudget } from './rerun-budget.ts'
 
-export type CounterfactualOptions = FailedCheck & {
-  grader: Grader
-  sandbox: ProgramRunner
-  program: Bundle
-  /** Stops early, and leaves the failure as it is. */
-  signal?: AbortSignal | undefined
-}
+export type CounterfactualOptions = FailedCheck &
+  Omit<ProgramUnderTest, 'execution'> & {
+    /** Stops early, and leaves the failure as it is. */
+    signal?: AbortSignal | undefined
+  }
 
 /** The failing run with one thing changed. */
 type Experiment = {
@@ -170,9 +165,7 @@ function removeFaults({ run, finding }: FailingRun): Experiment[] {
  */
 function listCandidates({ run, finding }: FailingRun, isEligible = (_: SentMessage) => true) {
   const { value, steps, at } = finding
-  const replicas = value === undefined ? undefined : run.index.replicaState.get(value)
-  const payload = replicas?.record?.value ?? value
-  const hasPayload = typeof payload === 'string' || typeof payload === 'number'
+  const payload = run.replicas.payloadOf(value)
   // The note on start times precedes the whole run.
   const from = steps.find((other) => other.at >= 0 || other.kind !== 'note')?.at ?? 0
   const labels = labelMessages(run.trace, at)
@@ -181,7 +174,7 @@ function listCandidates({ run, finding }: FailingRun, isEligible = (_: SentMessa
     const { src, dest, body } = message.event
     const label = labels.get(message.event.message)?.message
     if (label === undefined || message.event.at < from) continue
-    if (hasPayload && containsValue(body, payload)) continue
+    if (payload !== undefined && containsValue(body, payload)) continue
     const key = JSON.stringify([
       src,
       dest,

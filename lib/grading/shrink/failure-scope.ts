@@ -4,17 +4,15 @@ import { containsValue } from '../../simulator/trace/trace-index.ts'
 import type { FailingRun } from '../evaluate/evaluate.ts'
 
 /** The requests that a step points at, directly or through the reply, or that contain one of the failure's values. */
-export function findInvolvedRequests({ run: { trace, index }, finding }: FailingRun): PlannedOperation[] {
+export function findInvolvedRequests({ run, finding }: FailingRun): PlannedOperation[] {
+  const { trace, index } = run
   const { steps } = finding
   const values = [finding, ...steps]
     .flatMap(({ value }) => value ?? [])
     // A request contains a store entry's key and value, not its ID.
     .flatMap((value) => Object.values(index.replicaState.get(value)?.record ?? { value }))
     .filter((value) => typeof value === 'string' || typeof value === 'number')
-  const messages = steps.flatMap(({ eventId = -1 }) => {
-    const event = trace.events[eventId]
-    return event && 'message' in event ? index.sent[event.message] : []
-  })
+  const messages = steps.flatMap(({ eventId }) => run.messageAt(eventId) ?? [])
   const operations = index.operations.filter(({ sent }) =>
     messages.some((message) => message === sent || message === sent.reply),
   )

@@ -1,9 +1,9 @@
 import { distancesFrom } from '../../rules/checks/graph.ts'
+import { getFaultTimes } from '../../rules/checks/settled-intervals.ts'
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Fault, Plan, Topology } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
 import { sharedItemReduction, sharedRequestReduction, withOperations } from './request-reductions.ts'
-import { getFaultTimes } from './time-reduction.ts'
 
 const faultReduction: PlanReduction = {
   count: (plan) => plan.faults.length,

@@ -1,3 +1,4 @@
+import { getFaultTimes } from '../../rules/checks/settled-intervals.ts'
 import { type Fault, faultTimeFields, type Plan } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
 
@@ -40,10 +41,6 @@ function findLongIntervals({ operations, faults, faultFreeAt }: Plan): { from: n
     .slice(1)
     .map((to, index) => ({ from: edges[index] as number, to }))
     .filter(({ from, to }) => from > 0 && to - from >= 3 * minIntervalMs)
-}
-
-export function getFaultTimes(fault: Fault): number[] {
-  return Object.entries(fault).flatMap(([field, at]) => (faultTimeFields.includes(field) ? Number(at) : []))
 }
 
 function shiftFault(fault: Fault, shift: (at: number) => number): Fault {

@@ -9,9 +9,7 @@ import { type Step, step } from './steps.ts'
  */
 export function addErrorSteps(run: Run, violation: Violation): Violation {
   const citedEvents = violation.steps.flatMap(({ eventId = -1 }) => run.trace.events[eventId] ?? [])
-  const citedMessages = citedEvents.map((event) =>
-    'message' in event ? run.index.sent[event.message] : undefined,
-  )
+  const citedMessages = violation.steps.map(({ eventId }) => run.messageAt(eventId))
   const triggers = new Set(citedEvents.flatMap((event) => run.triggerOf(event).message ?? []))
   const errors = [...triggers].filter(({ event, isReply }) => isReply && event.body.type === 'error')
   const requestsAndErrors = errors.flatMap((error) => {

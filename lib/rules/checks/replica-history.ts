@@ -46,6 +46,13 @@ export class ReplicaHistory {
     return this.#index.replicaState.get(value)?.learned ?? new Map()
   }
 
+  /** What a message carries for the value. For a store entry, that is the entry's value, not its ID. */
+  payloadOf(value: Value | undefined): Value | undefined {
+    if (value === undefined) return undefined
+    const payload = this.#index.replicaState.get(value)?.record?.value ?? value
+    return typeof payload === 'string' || typeof payload === 'number' ? payload : undefined
+  }
+
   /** The live nodes that end the run without the value. */
   nodesMissing(value: Value): string[] {
     const holders = this.#index.replicaState.get(value)?.holders

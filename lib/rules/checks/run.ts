@@ -134,6 +134,12 @@ export class Run {
     return this.index.sent[message] as SentMessage
   }
 
+  /** The message that an event sent, delivered or dropped. */
+  messageAt(eventId = -1): SentMessage | undefined {
+    const event = this.trace.events[eventId]
+    return event && 'message' in event ? this.index.sent[event.message] : undefined
+  }
+
   triggerOf(effect: TraceEvent | SentMessage): Trigger {
     const { cause = -1 } = 'event' in effect ? effect.event : effect
     const arrival = this.trace.events[cause]

@@ -1,4 +1,4 @@
-import { faultTimeFields } from '../../simulator/trace/plan.ts'
+import { type Fault, faultTimeFields } from '../../simulator/trace/plan.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { Run } from './run.ts'
 
@@ -17,9 +17,7 @@ export function findSettledIntervals(run: Run, writes: Operation[], withinMs: nu
     ...writes.map(({ invokedAt, reply }) => ({ from: invokedAt, to: reply?.at ?? Infinity })),
     ...run.events('crash', 'start').map(({ at }) => ({ from: at, to: at })),
     ...faults.map((fault) => {
-      const times = Object.entries(fault).flatMap(([field, at]) =>
-        faultTimeFields.includes(field) ? Number(at) : [],
-      )
+      const times = getFaultTimes(fault)
       return { from: Math.min(...times), to: Math.max(...times) }
     }),
   ].sort((a, b) => a.from - b.from)
@@ -30,4 +28,8 @@ export function findSettledIntervals(run: Run, writes: Operation[], withinMs: nu
     deadline = Math.max(deadline, to + withinMs)
   }
   return intervals
+}
+
+export function getFaultTimes(fault: Fault): number[] {
+  return Object.entries(fault).flatMap(([field, at]) => (faultTimeFields.includes(field) ? Number(at) : []))
 }

@@ -229,7 +229,7 @@ export function explainByExchanges(run: Run, gap: Omit<Gap, 'value'>, asPush: St
   if (exchanges === undefined) return asPush
   const steps = describeExchanges(run, gap, exchanges)
   if (exchanges.isAnswered) return steps
-  const isSameMessage = (a: Step, b: Step) => getMessageId(run, a) === getMessageId(run, b)
+  const isSameMessage = (a: Step, b: Step) => run.messageAt(a.eventId) === run.messageAt(b.eventId)
   return [
     ...steps.filter((drawn) => !asPush.some((other) => isSameMessage(drawn, other))),
     ...asPush.map(
@@ -239,9 +239,4 @@ export function explainByExchanges(run: Run, gap: Omit<Gap, 'value'>, asPush: St
           : other,
     ),
   ]
-}
-
-function getMessageId({ trace }: Run, { eventId = -1 }: Step): number | undefined {
-  const event = trace.events[eventId]
-  return event && 'message' in event ? event.message : undefined
 }
