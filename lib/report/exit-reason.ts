@@ -13,22 +13,10 @@ import {
   unhandledRejectionLabel,
 } from '../simulator/trace/event.ts'
 import { explainDataRace } from './data-race.ts'
-import type { Report } from './report.ts'
+import type { FatalError } from './report.ts'
 
 /** Why a run ended early, or undefined if it finished normally. */
-export type ExitReason =
-  | Pick<
-      Report,
-      | 'verdict'
-      | 'fatalError'
-      | 'isUnsupported'
-      | 'needsRuntime'
-      | 'dataRace'
-      | 'isStorm'
-      | 'isGoLoop'
-      | 'frame'
-    >
-  | undefined
+export type ExitReason = FatalError | undefined
 
 /** `file` is the learner's program. The message falls back to its name if there is no source location. */
 export function getExitReason(
@@ -113,7 +101,7 @@ const unexpectedReplyHint =
 const slowHandlerAdvice =
   'The nodes were sending large messages, so check how the work of this code grows with their size.'
 
-function explainGoLoop(functions: string[], file: string, activity: string): ExitReason {
+function explainGoLoop(functions: string[], file: string, activity: string): FatalError {
   return {
     verdict: 'inconclusive',
     isGoLoop: true,

@@ -9,27 +9,9 @@ import { type BuildError, type Bundle, readCodeFrame } from '../runtime/program/
 import { describeExitContext } from './exit-context.ts'
 import { getExitReason } from './exit-reason.ts'
 import { describeLimit } from './limit-reached.ts'
-import type { Report } from './report.ts'
+import type { FatalError } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 import { explainInconclusiveRun } from './stopped-run.ts'
-
-/** A build error or an abnormal exit, as the fields of a report. */
-export type FatalError = Pick<
-  Report,
-  | 'verdict'
-  | 'fatalError'
-  | 'line'
-  | 'sourceLine'
-  | 'frame'
-  | 'endedIn'
-  | 'isUnsupported'
-  | 'needsRuntime'
-  | 'growth'
-  | 'dataRace'
-  | 'isStorm'
-  | 'isDisturbed'
-  | 'isGoLoop'
->
 
 export const disturbedByReads: FatalError = {
   verdict: 'inconclusive',

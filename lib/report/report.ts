@@ -7,6 +7,24 @@ export type Report = z.infer<typeof reportSchema>
 export type Verdict = Report['verdict']
 export type CheckResult = Report['checks'][number]
 
+/** A build error or an abnormal exit, as the fields of a report. */
+export type FatalError = Pick<
+  Report,
+  | 'verdict'
+  | 'fatalError'
+  | 'line'
+  | 'sourceLine'
+  | 'frame'
+  | 'endedIn'
+  | 'isUnsupported'
+  | 'needsRuntime'
+  | 'growth'
+  | 'dataRace'
+  | 'isStorm'
+  | 'isDisturbed'
+  | 'isGoLoop'
+>
+
 /** A known mistake that was detected in a trace. */
 export type Diagnosis = Report['mistakes'][number]
 

@@ -3,11 +3,10 @@ import {
   disturbedByReads,
   explainBuildError,
   explainExit,
-  type FatalError,
   floodedByReads,
 } from '../../report/fatal-error.ts'
 import type { EarlyVerdict } from '../../report/grade-event.ts'
-import type { CheckResult, Diagnosis } from '../../report/report.ts'
+import type { CheckResult, Diagnosis, FatalError } from '../../report/report.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
 import { dependsOnClockOfReads, isDisturbedByReads, isFloodedByReads } from '../evaluate/disturbed-run.ts'
 import { type Selection, selectFailure } from '../evaluate/select-failure.ts'
