@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit/function'
 import { groupBy } from '../../common/collections.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { CodeLine, RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
@@ -15,8 +16,6 @@ export type CodeTimer = {
   canceled?: { call: RecordedCall; line: CodeLine | undefined }
 }
 
-type NodeCalls = { states: Map<RecordedCall, VariableState>; timers: CodeTimer[] }
-
 /** The recorded calls into a program, with their variables and timers. A node's details are computed on first use. */
 export class CallIndex {
   readonly run: Run
@@ -24,7 +23,10 @@ export class CallIndex {
   readonly source: SourceIndex
   readonly #byNode: Map<string, RecordedCall[]>
   readonly #byEvent = new Map<number, RecordedCall>()
-  readonly #details = new Map<string, NodeCalls>()
+  readonly #getDetails = memoize((node: string) => {
+    const calls = this.callsOf(node)
+    return { states: replayVariables(calls), timers: collectTimers(calls) }
+  })
 
   constructor(run: Run, recording: RecordedCode) {
     this.run = run
@@ -119,16 +121,6 @@ export class CallIndex {
       }
     }
     return inputs
-  }
-
-  #getDetails(node: string): NodeCalls {
-    const calls = this.callsOf(node)
-    const details = this.#details.get(node) ?? {
-      states: replayVariables(calls),
-      timers: collectTimers(calls),
-    }
-    this.#details.set(node, details)
-    return details
   }
 }
 

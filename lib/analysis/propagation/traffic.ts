@@ -1,6 +1,7 @@
 import { countPrefix } from '../../common/collections.ts'
 import { memoizeFold } from '../../rules/checks/memoize-per-run.ts'
-import { type Body, isClient, isHeader, type Json, type Value } from '../../simulator/protocol/message.ts'
+import { findValuesInBody } from '../../rules/checks/values-in-message.ts'
+import { type Body, isClient, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { containsValue, isLateReply, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { NetworkView } from './network-view.ts'
@@ -68,9 +69,10 @@ const indexDuplicates = memoizeFold(({ trace, index }) => {
   const byNode = new Map<string, EventOf<'deliver'>[]>(trace.plan.nodes.map((node) => [node, []]))
   /** The nodes that have stored each value. */
   const payloads = new Map<Value, Set<string>>()
-  const isDuplicate = (body: Json, node: string) =>
-    containsAny(body, (value) => payloads.has(value)) &&
-    !containsAny(body, (value) => payloads.get(value)?.has(node) === false)
+  function isDuplicate(body: Body, node: string): boolean {
+    const values = [...findValuesInBody(body, payloads)]
+    return values.length > 0 && values.every((value) => payloads.get(value)?.has(node))
+  }
   function append(event: TraceEvent): void {
     if (event.kind === 'learn' || event.kind === 'forget') {
       const payload = toPayloadValue(event)
@@ -82,19 +84,11 @@ const indexDuplicates = memoizeFold(({ trace, index }) => {
     }
     if (event.kind !== 'deliver' || isClient(event.src) || isClient(event.dest)) return
     const message = index.sent[event.message]
-    if (message && !isAck(message.event.body) && isDuplicate(message.event.body as Json, event.dest))
+    if (message && !isAck(message.event.body) && isDuplicate(message.event.body, event.dest))
       byNode.get(event.dest)?.push(event)
   }
   return { append, read: () => byNode }
 })
-
-function containsAny(json: Json | undefined, matches: (value: Value) => boolean): boolean {
-  if (typeof json === 'string' || typeof json === 'number') return matches(json)
-  if (typeof json !== 'object' || json === null) return false
-  if (Array.isArray(json)) return json.some((item) => containsAny(item, matches))
-  for (const field in json) if (!isHeader(field) && containsAny(json[field], matches)) return true
-  return false
-}
 
 /** An ack names a value without being a copy of it. One that isn't a reply can only be recognized by its type. */
 export const isAck = (body: Body) => body.in_reply_to !== undefined || /(^|_)(ack|ok)$/.test(body.type)

@@ -18,7 +18,7 @@ export {
   getWritesByEntry,
   type StoreEntry,
 } from '../../rules/checks/store/history.ts'
-export { findUnreadableStore, isKeyNotFound } from '../../rules/checks/store/replies.ts'
+export { isKeyNotFound } from '../../rules/checks/store/replies.ts'
 export { listSettledKeys, type SettledKey } from '../../rules/checks/store/settled-keys.ts'
 export { checkSettledReads } from '../../rules/checks/store/settled-reads.ts'
 export {
@@ -34,6 +34,7 @@ export {
   type VersionedWrite,
 } from '../../rules/checks/store/write-order.ts'
 export { checkCausalPaths } from '../../rules/checks/values/causal-paths.ts'
+export { findUnreadableStore } from '../../rules/checks/values/reads.ts'
 export {
   areVectorsEqual,
   dominates,

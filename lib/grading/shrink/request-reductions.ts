@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { groupBy } from '../../common/collections.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
@@ -49,12 +50,9 @@ export function withOperations(plan: Plan, remaining: PlannedOperation[]): Plan[
 
 /** The request bodies, as JSON, that are sent to more than one node. */
 function findSharedBodies(operations: PlannedOperation[]): string[] {
-  const nodes = new Map<string, Set<string>>()
-  for (const { body, node } of operations) {
-    const json = JSON.stringify(body)
-    nodes.set(json, (nodes.get(json) ?? new Set()).add(node))
-  }
-  return [...nodes].filter(([, { size }]) => size > 1).map(([json]) => json)
+  return [...groupBy(operations, ({ body }) => JSON.stringify(body))]
+    .filter(([, group]) => group.some(({ node }) => node !== group[0].node))
+    .map(([json]) => json)
 }
 
 /** The distinct array items and object keys in all requests, as JSON. */

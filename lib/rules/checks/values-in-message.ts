@@ -2,7 +2,7 @@ import { type Body, isHeader, type Json, type Value } from '../../simulator/prot
 import { isLazyBody, readPayload } from '../../simulator/trace/lazy-body.ts'
 
 /** Like `containsValue`, but tests all the candidates in one pass over the body. */
-export function findValuesInBody(body: Body, candidates: ReadonlySet<Json | undefined>): Set<Value> {
+export function findValuesInBody(body: Body, candidates: { has(value: Value): boolean }): Set<Value> {
   const found = new Set<Value>()
   collectValues(isLazyBody(body) ? flattenPayload(readPayload(body)) : body, candidates, found)
   return found

@@ -1,5 +1,6 @@
+import { uniqBy } from 'es-toolkit/array'
+import { groupBy, maxBy } from '../../common/collections.ts'
 import { formatOccurrences, formatTime, formatValue } from '../../common/format.ts'
-import type { SentMessage } from '../../simulator/trace/trace-index.ts'
 import { cite } from '../checks/evidence.ts'
 import { explainStorm } from '../checks/network/storm-loop.ts'
 import type { Mistake } from './mistake.ts'
@@ -27,20 +28,16 @@ export const noDedup: Mistake = {
     })
     for (const value of run.replicas.stored) {
       const label = formatValue(value)
-      const sendsByLink = new Map<string, SentMessage[]>()
-      const counted = new Set<string>()
-      for (const { sent, received } of relays) {
-        const { src, dest, body, cause } = sent.event
-        if (!run.replicas.isCarriedBy(body, value) || !run.replicas.isCarriedBy(received, value)) continue
-        const description = `${src} sent ${label} to ${dest}`
-        // Several sends for one delivery indicate a different mistake.
-        if (counted.has(`${description} ${cause}`)) continue
-        counted.add(`${description} ${cause}`)
-        const sends = sendsByLink.get(description) ?? []
-        sends.push(sent)
-        sendsByLink.set(description, sends)
-      }
-      const [busiest] = [...sendsByLink].sort(([, a], [, b]) => b.length - a.length)
+      const carriers = relays
+        .filter(
+          ({ sent, received }) =>
+            run.replicas.isCarriedBy(sent.event.body, value) && run.replicas.isCarriedBy(received, value),
+        )
+        .map(({ sent }) => sent)
+      // Several sends for one delivery indicate a different mistake.
+      const counted = uniqBy(carriers, ({ event }) => `${event.src} ${event.dest} ${event.cause}`)
+      const sendsByLink = groupBy(counted, ({ event }) => `${event.src} sent ${label} to ${event.dest}`)
+      const busiest = maxBy(sendsByLink, ([, sends]) => sends.length)
       if (busiest === undefined || busiest[1].length < 3) continue
       const [description, sends] = busiest
       const times = sends.map(({ event }) => event.at)

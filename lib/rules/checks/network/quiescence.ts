@@ -1,3 +1,4 @@
+import { groupBy, maxBy } from '../../../common/collections.ts'
 import { formatOccurrences, formatTime, pluralize } from '../../../common/format.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
@@ -45,17 +46,14 @@ export function checkQuiescence(run: Run, quietAfterMs: number): Finding {
 }
 
 export function describeBusiestLink(messages: SentMessage[]): Step | undefined {
-  const counts = new Map<string, { last: SentMessage; count: number }>()
   // Replies are only a consequence of the requests.
-  for (const last of messages.some(isForward) ? messages.filter(isForward) : messages) {
-    const key = `${last.event.src} ${last.event.dest} ${last.event.body.type}`
-    counts.set(key, { last, count: (counts.get(key)?.count ?? 0) + 1 })
-  }
-  const [busiest] = [...counts.values()].sort((a, b) => b.count - a.count)
-  if (busiest === undefined || busiest.count === 1) return undefined
-  const { event } = busiest.last
+  const counted = messages.some(isForward) ? messages.filter(isForward) : messages
+  const byLink = groupBy(counted, ({ event }) => `${event.src} ${event.dest} ${event.body.type}`)
+  const busiest = maxBy(byLink.values(), ({ length }) => length) ?? []
+  const event = busiest.at(-1)?.event
+  if (event === undefined || busiest.length === 1) return undefined
   return step.event(
     event,
-    `${event.src} had sent "${event.body.type}" to ${event.dest} ${formatOccurrences(busiest.count)}, the most on any link.`,
+    `${event.src} had sent "${event.body.type}" to ${event.dest} ${formatOccurrences(busiest.length)}, the most on any link.`,
   )
 }

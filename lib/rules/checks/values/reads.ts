@@ -2,7 +2,7 @@ import { formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds } from '../finding.ts'
+import { type Finding, fail, holds, type Violation } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findRemovals } from './set-workload.ts'
@@ -13,19 +13,13 @@ export function checkReads(run: Run, workload: SetWorkload): Finding {
 }
 
 /** Requires reads to reply immediately with no side effects, and values to stay until a client removes them. */
-export function checkReadsArePure({ trace, index }: Run, removals?: Map<Value, Operation[]>): Finding {
-  for (const event of trace.events) {
-    if (event.kind === 'unreadable') {
-      return fail({
-        reason: 'unreadable-state',
-        message: `Couldn't read ${event.node}'s state: ${event.detail}.`,
-        steps: [step.event(event, `The workbench tried to read ${event.node}'s state.`)],
-      })
-    }
+export function checkReadsArePure(run: Run, removals?: Map<Value, Operation[]>): Finding {
+  for (const event of run.trace.events) {
+    if (event.kind === 'unreadable') return findUnreadableStore(run) as Violation
     if (event.kind === 'forget') {
       const removeRequests = removals?.get(event.value) ?? []
       if (removeRequests.some(({ invokedAt }) => invokedAt <= event.at)) continue
-      const learn = index.replicaState.get(event.value)?.learned.get(event.node)
+      const learn = run.replicas.learned(event.value).get(event.node)
       return fail({
         reason: 'value-disappeared',
         message: `${formatValue(event.value)} disappeared from ${event.node}'s reads. A node must keep the values that it has stored.`,
@@ -35,6 +29,17 @@ export function checkReadsArePure({ trace, index }: Run, removals?: Map<Value, O
     }
   }
   return holds
+}
+
+/** Fails if one of the observer's own reads got an unusable reply or had side effects. */
+export function findUnreadableStore({ trace }: Run): Violation | undefined {
+  const event = trace.events.find((event) => event.kind === 'unreadable')
+  if (event === undefined) return undefined
+  return fail({
+    reason: 'unreadable-state',
+    message: `Couldn't read ${event.node}'s state: ${event.detail}.`,
+    steps: [step.event(event, `The workbench tried to read ${event.node}'s state.`)],
+  })
 }
 
 /** Requires a client's read to match the state that the observer saw at the same moment. */
