@@ -7,9 +7,9 @@ const hasExactOrder = ({ kind, eventId }: Step) => eventId !== undefined && !sta
 
 /**
  * Puts steps in the order that they happened. Within one instant, adjacent events follow the trace, and other steps keep
- * their places. If sorting would change which step is highlighted, `cause` is marked.
+ * their places. If sorting would change which step is highlighted, that step is marked as the cause.
  */
-export function sortSteps(steps: Step[], cause?: Step): Step[] {
+export function sortSteps(steps: Step[]): Step[] {
   const byTime = steps.toSorted((a, b) => a.at - b.at)
   const groups: Step[][] = []
   for (const [index, step] of byTime.entries()) {
@@ -18,7 +18,7 @@ export function sortSteps(steps: Step[], cause?: Step): Step[] {
     else groups.push([step])
   }
   const sorted = groups.flatMap((group) => group.sort((a, b) => (a.eventId ?? 0) - (b.eventId ?? 0)))
-  const intended = cause ?? findCauseStep(byTime)
+  const intended = findCauseStep(byTime)
   if (findCauseStep(sorted) === intended) return sorted
   return sorted.map((step) => (step === intended ? { ...step, isCause: true } : step))
 }

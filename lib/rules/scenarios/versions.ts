@@ -117,16 +117,16 @@ export class VersionedWorkload {
   }
 
   /** Reads every key on every node. */
-  readAll(at: number, nodes: readonly string[] = this.nodes): void {
-    for (const key of this.keys) for (const node of nodes) this.read(at, node, key)
+  readAll(at: number): void {
+    for (const key of this.keys) for (const node of this.nodes) this.read(at, node, key)
   }
 
-  /** Updates the model as if these nodes had converged. */
-  assumeSynced(nodes: readonly string[] = this.nodes): void {
+  /** Updates the model as if all nodes had converged. */
+  assumeSynced(): void {
     for (const key of this.keys) {
-      const versions = new Set(nodes.flatMap((node) => this.#get(node, key)))
+      const versions = new Set(this.nodes.flatMap((node) => this.#get(node, key)))
       const merged = findMaximalVersions([...versions])
-      for (const node of nodes) this.#set(node, key, merged)
+      for (const node of this.nodes) this.#set(node, key, merged)
     }
   }
 

@@ -3,12 +3,11 @@ import { type Finding, fail, holds } from '../finding.ts'
 import type { Exchange, Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 
-/** The tree neighbors in each node's first reply, or in a later one by time `until`. Omits nodes that weren't queried. */
-export function getReportedNeighbors(run: Run, until = -Infinity): Map<string, string[]> {
+/** The tree neighbors in each node's first reply. Omits nodes that weren't queried. */
+export function getReportedNeighbors(run: Run): Map<string, string[]> {
   const reported = new Map<string, string[]>()
-  for (const { node, reply, at } of run.exchanges('tree_info')) {
-    if ((!reported.has(node) || at <= until) && Array.isArray(reply.neighbors))
-      reported.set(node, reply.neighbors.map(String))
+  for (const { node, reply } of run.exchanges('tree_info')) {
+    if (!reported.has(node) && Array.isArray(reply.neighbors)) reported.set(node, reply.neighbors.map(String))
   }
   return reported
 }

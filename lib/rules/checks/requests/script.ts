@@ -17,10 +17,11 @@ type Mismatch = { reason: string; detail: string; field?: string }
 
 /** How many exchanges to show before the one that failed. */
 const contextSize = 3
+const client = 'c1'
 
-/** Compares a client's replies with the script, ignoring the order of array elements. */
-export function checkScript({ index, trace }: Run, requests: ScriptedRequest[], client = 'c1'): Finding {
-  const script = adoptPlanValues(requests, trace.plan, client)
+/** Compares c1's replies with the script, ignoring the order of array elements. */
+export function checkScript({ index, trace }: Run, requests: ScriptedRequest[]): Finding {
+  const script = adoptPlanValues(requests, trace.plan)
   const operations = index.operations.filter((operation) => operation.client === client)
   for (const [i, { request, expect }] of script.entries()) {
     const operation = operations[i]
@@ -120,11 +121,7 @@ function toSortedJson(value: Json): string {
 }
 
 /** A plan may replace the script's values: with integers for a stdin/stdout node, or with plain values in a rerun. */
-function adoptPlanValues(
-  script: ScriptedRequest[],
-  { contract, operations }: Plan,
-  client: string,
-): ScriptedRequest[] {
+function adoptPlanValues(script: ScriptedRequest[], { contract, operations }: Plan): ScriptedRequest[] {
   const planned = operations.filter((operation) => operation.client === client)
   const listValues = (request: Body) =>
     listValueFields(contract, request).flatMap((field) => request[field] as Json)

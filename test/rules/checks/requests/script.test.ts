@@ -9,9 +9,9 @@ import { simulateProgram } from '../../../support/run.ts'
 const writeOne = scriptBroadcast(1)
 const expectRead = (...messages: (number | string)[]) => scriptRead(messages)
 
-function check(steps: ScriptedRequest[], main: (node: Node) => void = storeOnlyProgram, client = 'c1') {
-  const operations = steps.map(({ request }) => ({ at: 0, client, node: 'n1', body: request }))
-  return checkScript(simulateProgram(main, { nodes: ['n1'], operations }), steps, client)
+function check(steps: ScriptedRequest[], main: (node: Node) => void = storeOnlyProgram) {
+  const operations = steps.map(({ request }) => ({ at: 0, client: 'c1', node: 'n1', body: request }))
+  return checkScript(simulateProgram(main, { nodes: ['n1'], operations }), steps)
 }
 
 describe('checkScript passes', () => {
@@ -24,10 +24,6 @@ describe('checkScript passes', () => {
     ],
   ])('%s', (_, steps) => {
     expect(check(steps)).toEqual({ kind: 'holds' })
-  })
-
-  it('for a client other than c1', () => {
-    expect(check([writeOne], storeOnlyProgram, 'c7')).toEqual({ kind: 'holds' })
   })
 })
 
