@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math'
 import { addStatuses } from '../../../render/print/challenge-list.ts'
 import { bind, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindSelection } from '../../kit/keys/shared-bindings.ts'
@@ -22,7 +23,11 @@ export function getChallengesKeymap(screen: ChallengesState, state: AppState): K
     bindings: [
       ...(own ?? []),
       back,
-      ...bindSelection((by) => challengesSlot.send({ kind: 'challenges-select', by })),
+      ...bindSelection((by) =>
+        challengesSlot.update(({ challenges, selected }) => ({
+          selected: clamp(selected + by, 0, challenges.length - 1),
+        })),
+      ),
       ...appKeys,
     ],
   }

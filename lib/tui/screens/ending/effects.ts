@@ -7,7 +7,7 @@ export function createEndingLoader({ services, dispatch, getState }: AppStore) {
     () => endingSlot.find(getState()) !== undefined,
     async (_, signal) => {
       const show = (content: EndingState['content']) => {
-        if (!signal.aborted) dispatch(endingSlot.send({ kind: 'ending-content', content }))
+        if (!signal.aborted) dispatch(endingSlot.set({ content }))
       }
       try {
         const ending = await services.compare(signal, (progress) => show({ kind: 'measuring', progress }))

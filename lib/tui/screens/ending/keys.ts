@@ -1,7 +1,8 @@
 import type { TrackEntry } from '../../../render/print/track-text.ts'
+import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import { bind, bindPair, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrolling } from '../../kit/keys/shared-bindings.ts'
-import { endingSlot, openEnding } from './state.ts'
+import { endingSlot, endingTabs, openEnding } from './state.ts'
 
 export function bindEnding(entries: TrackEntry[]): KeyBinding {
   return unless(
@@ -18,7 +19,11 @@ export function bindEnding(entries: TrackEntry[]): KeyBinding {
 
 export const endingKeys: Keymap = {
   bindings: [
-    bindPair('tab', (by) => endingSlot.send({ kind: 'ending-tab', by }), 'section'),
+    bindPair(
+      'tab',
+      (by) => endingSlot.update(({ tab }) => ({ tab: cycle(endingTabs, tab, by) ?? tab })),
+      'section',
+    ),
     back,
     ...appKeys,
     ...scrolling,

@@ -10,7 +10,7 @@ export function createFanoutCalculator({ services, dispatch, getState }: AppStor
         (results): FanoutOutcome => ({ kind: 'solved', results }),
         (error): FanoutOutcome => ({ kind: 'error', message: formatError(error) }),
       )
-      if (!signal.aborted) dispatch(fanoutSlot.send({ kind: 'fanout-calculated', outcome }))
+      if (!signal.aborted) dispatch(fanoutSlot.set({ pending: undefined, outcome }))
     },
   )
 }

@@ -31,7 +31,7 @@ const calculator: KeyBinding[] = [
   scrollPages,
 ]
 
-const setDraft = (draft: string) => send({ kind: 'fanout-draft', draft })
+const setDraft = (draft: string) => fanoutSlot.set({ draft })
 
 export function getFanoutKeymap(fanout: FanoutState): Keymap {
   if (fanout.tab === 'Formulas') return { bindings: [...common, ...scrolling] }

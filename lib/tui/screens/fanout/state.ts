@@ -43,9 +43,7 @@ export type FanoutState = {
 
 export type FanoutAction =
   | { kind: 'fanout-tab' | 'fanout-field' | 'fanout-adjust'; by: 1 | -1 }
-  | { kind: 'fanout-draft'; draft: string }
   | { kind: 'fanout-apply'; field: NumberField; value: number }
-  | { kind: 'fanout-calculated'; outcome: FanoutOutcome }
 
 export function listFields({ intervalMs }: FanoutSettings): FanoutField[] {
   const limit = intervalMs === unset ? 'rounds' : 'deadlineMs'
@@ -107,12 +105,8 @@ export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutSt
     }
     case 'fanout-adjust':
       return applySettings(state, adjustSetting(settings, field, action.by))
-    case 'fanout-draft':
-      return { ...state, draft: action.draft }
     case 'fanout-apply':
       return applySettings(state, changeSetting(settings, action.field, action.value))
-    case 'fanout-calculated':
-      return { ...state, pending: undefined, outcome: action.outcome }
   }
 }
 

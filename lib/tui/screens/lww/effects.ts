@@ -12,8 +12,7 @@ export function createRaceLoader({ services, dispatch, getState }: AppStore) {
       try {
         dispatch(lwwSlot.send({ kind: 'lww-loaded', demo: await services.race(lww.config) }))
       } catch (error) {
-        if (getLww()?.config === lww.config)
-          dispatch(lwwSlot.send({ kind: 'lww-failed', error: formatError(error) }))
+        if (getLww()?.config === lww.config) dispatch(lwwSlot.set({ error: formatError(error) }))
       }
     }
     isRunning = false

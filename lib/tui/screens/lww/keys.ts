@@ -6,7 +6,7 @@ import { appKeys, back, bindPlayback, scrollPages, scrollRows } from '../../kit/
 import type { AppState } from '../../kit/store/state.ts'
 import { type LwwState, lwwSlot, openLww } from './state.ts'
 
-const { send } = lwwSlot
+const { send, set } = lwwSlot
 
 /** Closely spaced in the range where the winning write changes. */
 const skewsMs = [0, 50, 100, 150, 200, 250, 300, 500, 1000, 2000]
@@ -20,6 +20,8 @@ export const openLostWrite = bind(
 
 export function getLwwKeymap({ playback, config, error }: LwwState, state: AppState): Keymap {
   const { play, step, seeking } = bindPlayback(playback, send, state)
+  const configure = (changes: Partial<typeof config>) =>
+    set({ config: { ...config, ...changes }, error: undefined })
   const skews = skewsMs.filter((skewMs) => skewMs !== config.skewMs)
   const next =
     error || isAtEnd(playback)
@@ -33,12 +35,12 @@ export function getLwwKeymap({ playback, config, error }: LwwState, state: AppSt
       back,
       ...skews.map((skewMs, index) =>
         bindAction(
-          send({ kind: 'lww-skew', skewMs }),
+          configure({ skewMs }),
           `Set the clock skew to ${formatDuration(skewMs)}`,
           index === 0 ? 'skew' : undefined,
         ),
       ),
-      bindAction(send({ kind: 'lww-seed' }), 'Run the next seed', 'seed'),
+      bindAction(configure({ seed: config.seed + 1 }), 'Run the next seed', 'seed'),
       ...seeking,
       scrollRows,
       scrollPages,

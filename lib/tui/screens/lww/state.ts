@@ -21,12 +21,7 @@ export type LwwState = {
   playback: Playback
 }
 
-export type LwwAction =
-  | { kind: 'lww-loaded'; demo: LwwDemo }
-  | { kind: 'lww-failed'; error: string }
-  | { kind: 'lww-skew'; skewMs: number }
-  | { kind: 'lww-seed' }
-  | PlaybackAction
+export type LwwAction = { kind: 'lww-loaded'; demo: LwwDemo } | PlaybackAction
 
 /** Long enough to read both explanations. */
 export const sceneDurationMs = 6000
@@ -44,24 +39,13 @@ export function openLww(previous: LwwState | undefined): LwwState {
 export const lwwSlot = createSlot('lww', reduceLww)
 
 function reduceLww(state: LwwState, action: LwwAction): LwwState {
-  const { config, playback } = state
-  switch (action.kind) {
-    case 'lww-loaded': {
-      const scenes = buildRaceScenes(action.demo)
-      const last = scenes.length - 1
-      const at = isAtEnd(playback) ? last : Math.min(playback.at, last)
-      const resumed = { ...createPlayback(scenes.length), at, isPlaying: playback.isPlaying }
-      return { ...state, race: { demo: action.demo, scenes }, playback: resumed }
-    }
-    case 'lww-failed':
-      return { ...state, error: action.error }
-    case 'lww-skew':
-      return { ...state, config: { ...config, skewMs: action.skewMs }, error: undefined }
-    case 'lww-seed':
-      return { ...state, config: { ...config, seed: config.seed + 1 }, error: undefined }
-    default:
-      return { ...state, playback: reducePlayback(playback, action) }
-  }
+  const { playback } = state
+  if (action.kind !== 'lww-loaded') return { ...state, playback: reducePlayback(playback, action) }
+  const scenes = buildRaceScenes(action.demo)
+  const last = scenes.length - 1
+  const at = isAtEnd(playback) ? last : Math.min(playback.at, last)
+  const resumed = { ...createPlayback(scenes.length), at, isPlaying: playback.isPlaying }
+  return { ...state, race: { demo: action.demo, scenes }, playback: resumed }
 }
 
 export function isLoading({ race, config, error }: LwwState): boolean {

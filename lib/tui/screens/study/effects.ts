@@ -45,7 +45,7 @@ export function createComparisonLoader({ services, dispatch, getState }: AppStor
   }
   return createEffect(select, async (comparison, signal) => {
     const show = (measurement: Measurement | undefined) => {
-      if (!signal.aborted) dispatch(studySlot.send({ kind: 'study-measured', measurement }))
+      if (!signal.aborted) dispatch(studySlot.set({ measurement }))
     }
     show(undefined)
     try {

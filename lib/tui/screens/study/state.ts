@@ -54,7 +54,6 @@ export type StudyAction =
   | { kind: 'study-focus'; focus: StudyState['focus'] }
   | { kind: 'study-search'; query: string; focus: StudyState['focus'] }
   | { kind: 'study-rated'; history: PracticeHistory }
-  | { kind: 'study-measured'; measurement: Measurement | undefined }
 
 /** Opens on the item that the task's result points to. Otherwise, most tabs keep their selection from `last`. */
 export function openStudy(
@@ -112,8 +111,6 @@ function reduceStudy(state: StudyState, action: StudyAction): StudyState {
       const { interview: _, ...selected } = state.selected
       return { ...state, history: action.history, selected }
     }
-    case 'study-measured':
-      return { ...state, measurement: action.measurement }
   }
 }
 

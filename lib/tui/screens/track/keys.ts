@@ -16,7 +16,7 @@ import { openLostWrite } from '../lww/keys.ts'
 import { fitsMenu, moveToMenu } from './menu.tsx'
 import { getSelectedEntry, type TrackState, trackSlot } from './state.ts'
 
-const { send } = trackSlot
+const { send, set } = trackSlot
 
 export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
   const entry = getSelectedEntry(track)
@@ -27,7 +27,7 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
     'Open the task',
     'open',
   )
-  const clear = bind('back', send({ kind: 'track-search-end' }), 'Clear the search', 'clear search')
+  const clear = bind('back', set({ searching: false, query: '' }), 'Clear the search', 'clear search')
   const selection = bindSelection((by) => send({ kind: 'track-select', by }))
   const search = (query: string) => send({ kind: 'track-search', query })
   if (track.searching) return bindTextField(track.query, search, [open, clear, ...selection])

@@ -23,7 +23,6 @@ export type TrackState = {
 export type TrackAction =
   | { kind: 'track-select'; by: number }
   | { kind: 'track-search'; query: string }
-  | { kind: 'track-search-end' }
   | { kind: 'track-task-opened'; number: string }
   | { kind: 'track-save-queued' | 'track-save-dequeued'; task: Task }
 
@@ -37,8 +36,6 @@ function reduceTrack(track: TrackState, action: TrackAction): TrackState {
       return select(track, action.by)
     case 'track-search':
       return select({ ...track, searching: true, query: action.query }, 0)
-    case 'track-search-end':
-      return { ...track, searching: false, query: '' }
     case 'track-save-queued':
       return { ...track, saves: [...listOtherSaves(track, action.task), { task: action.task }] }
     case 'track-save-dequeued':
