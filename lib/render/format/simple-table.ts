@@ -70,7 +70,15 @@ function splitColumns([first, ...others]: Column[], maxWidth: number): Column[][
 }
 
 function renderRow(columns: Column[], getCell: (column: Column) => string | undefined): string[] {
-  return formatTable([columns.map((column) => getCell(column) ?? '')], {
+  return renderCells(
+    columns.map((column) => getCell(column) ?? ''),
+    columns,
+  )
+}
+
+/** One indented row, whose cells wrap within their columns. */
+export function renderCells(cells: string[], columns: Pick<Column, 'width' | 'align'>[]): string[] {
+  return formatTable([cells], {
     measure: ({ length }) => length,
     wrap: wrapSimple,
     widths: columns.map(({ width }) => width),

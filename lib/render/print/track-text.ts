@@ -60,22 +60,26 @@ function renderWrappedTask(entry: TrackEntry, style: RenderOptions): string[] {
   return [...title, ' '.repeat(indent) + right]
 }
 
-function formatTaskParts(
-  { task, status, setback, isPartial, stars, challenges = [] }: TrackEntry,
-  { paint, symbols }: RenderOptions,
-  isNarrow = false,
-) {
-  const { label, glyph, tone } = getStatusBadge({ status, setback, isPartial }, symbols)
+function formatTaskParts(entry: TrackEntry, { paint, symbols }: RenderOptions, isNarrow = false) {
+  const { task } = entry
+  const { label, glyph, tone } = getStatusBadge(entry, symbols)
   const start = `  ${glyph} ${task.number} `
-  const solved =
-    challenges.length > 0 ? ` ${paint('accent', symbols.challenge.repeat(challenges.length))}` : ''
-  const progress =
-    paint(tone, label) + (stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : '') + solved
+  const progress = paint(tone, label) + formatAwards(entry, { paint, symbols })
   return {
     left: start + (isNarrow ? task.slug : task.title),
     right: isNarrow ? progress : task.level + symbols.separator + progress,
     indent: start.length,
   }
+}
+
+/** A task's stars and solved challenges. Each group starts with a space. */
+export function formatAwards(
+  { stars, challenges = [] }: TrackEntry,
+  { paint, symbols }: Pick<RenderOptions, 'paint' | 'symbols'>,
+): string {
+  const starBadge = stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : ''
+  const flags = symbols.challenge.repeat(challenges.length)
+  return flags === '' ? starBadge : `${starBadge} ${paint('accent', flags)}`
 }
 
 /** The glyph and the tone follow the latest attempt. The label also mentions an earlier pass. */

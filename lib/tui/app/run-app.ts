@@ -1,21 +1,16 @@
 import type { EventEmitter } from 'node:events'
 import { render } from 'ink'
 import { createElement } from 'react'
-import type { Task } from '../../course/track/task.ts'
-import type { GossipRun } from '../../demos/fanout/gossip-run.ts'
 import { paintAnsi, paintPlain, shouldUseColor } from '../../render/format/paint.ts'
 import { detectSymbols, screenReaderSymbols } from '../../render/format/symbols.ts'
 import { renderBriefReport, renderFullReport } from '../../render/print/brief-report.ts'
 import { renderOutdatedVerdict } from '../../render/print/report-text.ts'
-import type { PlaygroundSetup } from '../kit/store/playground-services.ts'
 import type { TuiServices } from '../kit/store/services.ts'
 import { formatError } from '../kit/store/store.ts'
-import type { LastGradingResult } from '../screens/run/state.ts'
-import type { TableState } from '../screens/table/state.ts'
 import { App } from './app.tsx'
 import { createInbox } from './inbox.ts'
 import { type LeaveRequest, sigintExitCode } from './input.ts'
-import { createSession, type TuiSession } from './session.ts'
+import { createSession, type OpeningOptions, type TuiSession } from './session.ts'
 import {
   adaptForInk,
   createTerminal,
@@ -25,23 +20,14 @@ import {
   type TerminalStreams,
 } from './terminal.ts'
 
-export type AppOptions = TerminalStreams & {
-  /** Draws below the prompt instead of on the alternate screen. */
-  inline: boolean
-  /** Opens this standalone result instead of the track. */
-  only?: LastGradingResult
-  /** Opens this task on top of the track. */
-  task?: Task | undefined
-  /** Plays this table instead of opening the track. */
-  table?: TableState
-  /** Opens this playground instead of the track. */
-  playground?: PlaygroundSetup
-  /** Plays this run of plain gossip instead of opening the track. */
-  gossip?: GossipRun
-  env: { readonly [name: string]: string | undefined }
-  /** Emits signals and uncaught errors. It's `process`, except in tests. */
-  signals: Pick<EventEmitter, 'on' | 'off' | 'emit'>
-}
+export type AppOptions = TerminalStreams &
+  OpeningOptions & {
+    /** Draws below the prompt instead of on the alternate screen. */
+    inline: boolean
+    env: { readonly [name: string]: string | undefined }
+    /** Emits signals and uncaught errors. It's `process`, except in tests. */
+    signals: Pick<EventEmitter, 'on' | 'off' | 'emit'>
+  }
 
 type ExitReason =
   | LeaveRequest
@@ -61,13 +47,9 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
   const exits = createInbox<ExitReason>()
   // `offer` ignores keys that were typed after the one that quits.
   const session = createSession(services, {
+    ...options,
     size: getTerminalSize(stdout),
     isScreenReader,
-    only: options.only,
-    task: options.task,
-    table: options.table,
-    playground: options.playground,
-    gossip: options.gossip,
     onLeave: exits.offer,
     onSuspend: () => terminal.isEntered() && jobControl.suspend(),
   })

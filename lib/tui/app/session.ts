@@ -25,7 +25,7 @@ import { screens } from './screens.ts'
 
 export type TuiSession = ReturnType<typeof createSession>
 
-type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
+export type OpeningOptions = {
   /** Opens this standalone result instead of the track. */
   only?: LastGradingResult | undefined
   /** Opens this task on top of the track. */
@@ -36,10 +36,14 @@ type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
   playground?: PlaygroundSetup | undefined
   /** Plays this run of plain gossip instead of opening the track. */
   gossip?: GossipRun | undefined
-  onLeave: (request: LeaveRequest) => void
-  /** Called on Ctrl-Z. */
-  onSuspend?: () => void
 }
+
+type SessionOptions = OpeningOptions &
+  Pick<AppState, 'size' | 'isScreenReader'> & {
+    onLeave: (request: LeaveRequest) => void
+    /** Called on Ctrl-Z. */
+    onSuspend?: () => void
+  }
 
 /** Owns the UI state, and connects it to the keyboard and to background work. */
 export function createSession(

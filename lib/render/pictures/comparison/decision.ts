@@ -1,7 +1,8 @@
 import type { Comparison } from '../../../demos/compare/comparison.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapSimple } from '../../format/simple-line.ts'
-import { columnGap, formatTable } from '../../format/table.ts'
+import { renderCells } from '../../format/simple-table.ts'
+import { columnGap } from '../../format/table.ts'
 
 const head = ['', 'choose it when', 'its price']
 
@@ -12,16 +13,10 @@ export function renderDecision(
 ): string[] {
   const nameWidth = Math.min(Math.floor(width / 3), Math.max(...contenders.map(({ name }) => name.length)))
   const textWidth = Math.floor((width - nameWidth - head.length * columnGap.length) / 2)
-  const renderRow = (cells: string[]) =>
-    formatTable([cells], {
-      measure: ({ length }) => length,
-      wrap: wrapSimple,
-      widths: [nameWidth, textWidth, textWidth],
-      align: ['left', 'left', 'left'],
-    }).map((line) => (columnGap + line).trimEnd())
+  const columns = [nameWidth, textWidth, textWidth].map((width) => ({ width, align: 'left' as const }))
   return [
     ...(conclusion === undefined ? [] : wrapSimple(conclusion, width)),
-    ...renderRow(head).map((line) => paint('strong', line)),
-    ...contenders.flatMap(({ name, chooseWhen, price }) => renderRow([name, chooseWhen, price])),
+    ...renderCells(head, columns).map((line) => paint('strong', line)),
+    ...contenders.flatMap(({ name, chooseWhen, price }) => renderCells([name, chooseWhen, price], columns)),
   ]
 }

@@ -1,8 +1,5 @@
 import { Box, Text, Transform } from 'ink'
 import type { ReactNode } from 'react'
-import { formatTable } from '../../../render/format/table.ts'
-import { measureWidth } from '../../../render/format/text.ts'
-import { useTheme } from '../hooks/use-theme.ts'
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI styles start with ESC
 const leadingSpace = /^((?:\u001b\[[\d;]*m)*) /
@@ -39,15 +36,4 @@ export function Lines({ lines }: { lines: readonly string[] }) {
       ))}
     </Box>
   )
-}
-
-/** Give a column a `width` if its cells change over time, so that the table doesn't shift. */
-type TableProps = { columns: { heading: string; width?: number }[]; rows: string[][] }
-
-/** Aligned columns under a bold header. A row is one `<Text>`, because a `<Box>` per cell is too slow to animate. */
-export function Table({ columns, rows }: TableProps) {
-  const { paint } = useTheme()
-  const head = columns.map(({ heading }) => paint('strong', heading))
-  const widths = columns.map(({ width }) => width)
-  return <Lines lines={formatTable([head, ...rows], { measure: measureWidth, widths })} />
 }

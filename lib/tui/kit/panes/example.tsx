@@ -1,4 +1,4 @@
-import { Box, Text } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useMemo } from 'react'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { wrap } from '../../../render/format/text.ts'
@@ -13,13 +13,8 @@ import type { ExampleState, TablePlayback } from '../store/example-state.ts'
 
 const minRowsForIntro = 20
 
-export function ExampleView({
-  example: { result, playback, earlier },
-  isScreenReader,
-}: {
-  example: ExampleState
-  isScreenReader: boolean
-}) {
+export function ExampleView({ example: { result, playback, earlier } }: { example: ExampleState }) {
+  const isScreenReader = useIsScreenReaderEnabled()
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   const width = columns - 2

@@ -4,7 +4,8 @@ import { capitalize, formatDuration, formatTimestamp } from '../../../common/for
 import { fastClockNode } from '../../../demos/lww/config.ts'
 import { findDroppedItems } from '../../../demos/lww/scenes.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
-import { sanitize } from '../../../render/format/text.ts'
+import { formatTable } from '../../../render/format/table.ts'
+import { measureWidth, sanitize } from '../../../render/format/text.ts'
 import { formatCarts, formatReplicaStates, modes, strategyNames } from '../../../render/lww/format.ts'
 import { renderReplicas } from '../../../render/lww/replicas.ts'
 import { describeRaceScene } from '../../../render/lww/scenes.ts'
@@ -15,7 +16,7 @@ import { Pane } from '../../kit/components/pane.tsx'
 import { Plot } from '../../kit/components/plot.tsx'
 import { Screen, StatusLine } from '../../kit/components/screen.tsx'
 import { ScrollText, ScrollView } from '../../kit/components/scroll-view.tsx'
-import { Table } from '../../kit/components/text.tsx'
+import { Lines } from '../../kit/components/text.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
@@ -122,16 +123,14 @@ function HistoryPane({ race: { demo, scenes }, sceneIndex }: SceneProps) {
     const cells = [time, event, ...states.map(sanitize)]
     return index === sceneIndex ? cells.map((cell) => paint('title', cell)) : cells
   })
+  const head = historyHeadings.map((heading) => paint('strong', heading))
   return (
     <Pane title="History" fitsContent>
-      <Table columns={historyColumns} rows={rows} />
+      <Lines lines={formatTable([head, ...rows], { measure: measureWidth, widths: historyWidths })} />
     </Pane>
   )
 }
 
-const historyColumns = [
-  { heading: '  true time' },
-  { heading: 'event', width: 28 },
-  { heading: strategyNames.lww, width: 24 },
-  { heading: strategyNames.vv },
-]
+const historyHeadings = ['  true time', 'event', strategyNames.lww, strategyNames.vv]
+/** Fixed for the columns whose cells change over time, so that the table doesn't shift. */
+const historyWidths = [undefined, 28, 24]

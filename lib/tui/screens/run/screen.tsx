@@ -76,7 +76,7 @@ function Display({ run, state, isOwn }: { run: RunState; state: AppState; isOwn:
       return (
         <>
           <TabBar run={run}>{!isScreenReader && <ExampleLabel example={display.example} />}</TabBar>
-          <ExampleView example={display.example} isScreenReader={isScreenReader} />
+          <ExampleView example={display.example} />
         </>
       )
     case 'viewer': {

@@ -44,11 +44,7 @@ function TableScreen({ screen: table, state: { isScreenReader } }: ScreenProps<T
   return (
     <Screen title={`${task.number} ${task.title}`} status={isScreenReader ? '' : formatStatus(table, theme)}>
       {hasNetworkTab(table) && !isScreenReader && <Tabs names={['Table', 'Network']} selected={table.tab} />}
-      {viewer ? (
-        <NetworkPane viewer={viewer} isFocused />
-      ) : (
-        <ExampleView example={table} isScreenReader={isScreenReader} />
-      )}
+      {viewer ? <NetworkPane viewer={viewer} isFocused /> : <ExampleView example={table} />}
       {viewer && <PlaybackBar viewer={viewer} />}
       {table.failure && (
         <Box flexShrink={0} paddingX={1}>

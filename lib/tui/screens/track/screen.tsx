@@ -4,6 +4,7 @@ import type { Task } from '../../../course/track/task.ts'
 import { measureWidth, pluralize, truncate } from '../../../render/format/text.ts'
 import {
   excludeOptionalTasks,
+  formatAwards,
   formatTrackSummary,
   getStatusBadge,
   type TrackEntry,
@@ -101,13 +102,10 @@ function TaskList({ track, width, isSpaced }: { track: TrackState; width: number
 
 /** Shortens the title rather than the status, because "passed, then failed" must not end at "passed". */
 function formatEntry(entry: TrackEntry, width: number, { paint, symbols }: Theme): string {
-  const { task, status, setback, isPartial, stars, challenges = [] } = entry
+  const { task, status, setback, isPartial } = entry
   const { glyph, label, tone } = getStatusBadge(entry, symbols)
-  const starBadge = stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : ''
   const statusBadge = status === 'started' || setback || isPartial ? ` ${paint(tone, label)}` : ''
-  const challengeBadge =
-    challenges.length > 0 ? ` ${paint('accent', symbols.challenge.repeat(challenges.length))}` : ''
-  const badges = starBadge + challengeBadge + statusBadge
+  const badges = formatAwards(entry, { paint, symbols }) + statusBadge
   const name = `${paint(tone, glyph)} ${task.number} ${task.title}`
   return truncate(name, width - measureWidth(badges), symbols.ellipsis) + badges
 }
