@@ -1,10 +1,8 @@
 import { formatExactTime } from '../../common/format.ts'
 import type { CheckResult } from '../../report/report.ts'
 import type { Step } from '../../rules/checks/steps.ts'
-import { paintPlain } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
-import { unicodeSymbols } from '../format/symbols.ts'
 import { measureWidth, padEnd, sanitize, wrap, wrapIndented } from '../format/text.ts'
 import { renderComparison } from '../pictures/explanation/comparison.ts'
 import { describeRun, getCheckBadge } from '../wording/check-wording.ts'
@@ -40,7 +38,7 @@ function renderDetails(check: CheckResult, style: ReportRenderOptions): string[]
     ...renderCheckRule(check, { ...style, width: innerWidth }),
     ...wrap(sanitize(check.message), innerWidth),
   ]
-  const steps = renderSteps(check.steps ?? [], innerWidth, style.symbols, paint)
+  const steps = renderSteps(check.steps ?? [], { ...style, width: innerWidth })
   return indentLines([...lines, ...steps, ...renderReproduction(check, { ...style, width: innerWidth })])
 }
 
@@ -48,17 +46,13 @@ export function renderCheckRule({ rule }: CheckResult, { width, paint }: RenderO
   return rule === undefined ? [] : wrapIndented('Rule: ', rule, width).map((line) => paint('quiet', line))
 }
 
-export function renderSteps(
-  steps: Step[],
-  width: number,
-  symbols = unicodeSymbols,
-  paint = paintPlain,
-): string[] {
+export function renderSteps(steps: Step[], style: RenderOptions): string[] {
+  const { width } = style
   const times = formatStepTimes(steps)
   return steps.flatMap((step, index) => {
     const { text, comparison } = step
     const label = `${String(index + 1).padStart(3)}. ${times[index]}  `
-    const table = comparison ? renderComparison(comparison, { paint, symbols, width: width - 5 }) : []
+    const table = comparison ? renderComparison(comparison, { ...style, width: width - 5 }) : []
     return [...wrapIndented(label, sanitize(text), width), ...table.map((line) => `     ${line}`)]
   })
 }

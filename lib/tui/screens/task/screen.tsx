@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { offerPredictionKey } from '../../../course/track/prediction.ts'
+import { paintPlain } from '../../../render/format/paint.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import {
   formatPath,
@@ -101,7 +102,9 @@ function renderDemonstration(problem: TaskState['problem'], style: RenderOptions
   if (problem.kind === 'error')
     return wrap(paint('warn', `The run isn't available. ${sanitize(problem.message)}`), width)
   const { run } = problem
-  const events = run.example ? renderProblemTable(run, style) : renderSteps(run.failure.steps ?? [], width)
+  const events = run.example
+    ? renderProblemTable(run, style)
+    : renderSteps(run.failure.steps ?? [], { ...style, paint: paintPlain })
   return joinParagraphs([renderProblemOutcome(run, style), events])
 }
 

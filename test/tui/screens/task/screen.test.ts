@@ -180,6 +180,17 @@ describe("the problem's run", () => {
     expect(await press()).toContain('your program for 1.1')
   })
 
+  it("draws a step's table with the theme's glyphs", async () => {
+    const run = problemRun()
+    const comparison = { node: 'n1', subject: 'x', rows: [{ role: 'has', value: 'stale' }] }
+    const steps = [{ kind: 'note', at: 0, text: 'n1 kept the wrong version.', comparison }]
+    const runProblem = async () => ({ ...run, failure: { ...run.failure, steps } }) as ProblemRun
+    const { press } = await renderApp({ runProblem }, { columns: 100, rows: 50 }, true)
+    const screen = await press('down', 'enter')
+    expect(screen).toContain('stale')
+    expect(screen).not.toContain('✗')
+  })
+
   it('leaves the task usable if it fails', async () => {
     const { press } = await renderApp({ runProblem: () => Promise.reject(new Error('No runner')) })
     expect(await press('down', 'enter')).toMatch(/stays on one node.*isn't available.*No runner/s)
