@@ -1,16 +1,18 @@
 import type { NetworkView } from '../../analysis/propagation/network-view.ts'
 import type { Lane } from '../../analysis/table/lanes.ts'
 
-/** A whole chart as data, for the HTML report. Each point or state holds until the next one. */
-export type ChartPlot = { title: string } & (
-  | {
-      kind: 'lines'
-      maxValue: number
-      thresholds: number[]
-      lines: { label: string; points: [at: number, value: number][] }[]
-    }
-  | { kind: 'lanes'; lanes: Lane[] }
-)
+/** A whole chart as data. Each point or state holds until the next one. */
+export type ChartPlot = LinePlot | LanePlot
+
+export type LinePlot = {
+  kind: 'lines'
+  title: string
+  maxValue: number
+  thresholds: number[]
+  lines: { label: string; points: [at: number, value: number][] }[]
+}
+
+type LanePlot = { kind: 'lanes'; title: string; lanes: Lane[] }
 
 /** A task's own chart. `at` is a simulated time in ms, and `node` is the selected node. */
 export type RunChart = {
@@ -19,7 +21,6 @@ export type RunChart = {
   /** Times that playback steps through. */
   keyframes: number[]
   summary(at: number, node: string): string
-  plot(node: string): ChartPlot
 } & (AreaChart | LaneChart)
 
 /** Up to two time series from 0 to `until` ms, on the same scale. */
@@ -28,15 +29,13 @@ export type AreaChart = {
   until: number
   maxValue: number
   thresholds: number[]
-  listSeries(node: string): AreaSeries[]
+  plot(node: string): LinePlot
   /** A fault to mark on the time axis. */
   fault: { kind: 'partition' | 'down'; label: string; isActive(at: number): boolean } | undefined
 }
 
-export type AreaSeries = { label: string; valueAt(at: number): number }
-
 /** Each node's view of `subject` between two times. */
-export type LaneChart = { kind: 'lanes'; subject: string; from: number; to: number; listLanes(): Lane[] }
+export type LaneChart = { kind: 'lanes'; subject: string; from: number; to: number; plot(): LanePlot }
 
 const liveAxisIncrementMs = 10_000
 

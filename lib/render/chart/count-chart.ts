@@ -37,7 +37,6 @@ export function createCountChart(
     until,
     maxValue: replyTimes.length,
     thresholds: [limit],
-    listSeries: () => [{ label: caption, valueAt }],
     fault: partitions.length > 0 ? { kind: 'partition', label: 'partitioned', isActive } : undefined,
   }
 }

@@ -12,7 +12,7 @@ export function renderLaneChart(chart: LaneChart, at: number, selected: string, 
   const { width, height, paint, symbols } = canvas
   const maxRows = height - 2
   if (maxRows < 2 || width < minBlockWidth) return []
-  const lanes = chart.listLanes()
+  const { lanes } = chart.plot()
   const blocks = Math.min(Math.ceil(lanes.length / maxRows), Math.floor(width / minBlockWidth))
   const capacity = blocks * maxRows
   const skipped = Math.max(0, lanes.findIndex(({ node }) => node === selected) + 1 - capacity)

@@ -57,11 +57,6 @@ export function createLevelsChart(
     until: getChartEnd(network),
     maxValue,
     thresholds,
-    listSeries: (node) =>
-      pickObservers(node).map((observer) => ({
-        label: `on ${observer}`,
-        valueAt: (at) => valueOn(observer, at),
-      })),
     fault: propagation.health.has(subject)
       ? { kind: 'down', label: `${subject} is down`, isActive }
       : undefined,

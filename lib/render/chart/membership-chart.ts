@@ -54,7 +54,6 @@ export function createMembershipChart(
     to,
     keyframes: [from, ...changes, to],
     summary,
-    listLanes,
     plot: () => ({ kind: 'lanes', title: `Each node's view of ${subject}`, lanes: listLanes() }),
   }
 }

@@ -1,6 +1,6 @@
 import type { Canvas } from '../format/render-options.ts'
 import { formatDuration, formatMetric, padEnd, truncate } from '../format/text.ts'
-import type { AreaChart, AreaSeries, RunChart } from './chart-model.ts'
+import type { AreaChart, LinePlot, RunChart } from './chart-model.ts'
 import { renderLaneChart } from './lane-chart.ts'
 import { pickLevelGlyph } from './level-glyph.ts'
 
@@ -10,7 +10,7 @@ const minSideBySideWidth = 56
 /** Draws a task's chart up to the time `at`. Returns no lines if the canvas is too small. */
 export function renderRunChart(chart: RunChart, at: number, node: string, canvas: Canvas): string[] {
   if (chart.kind === 'lanes') return renderLaneChart(chart, at, node, canvas)
-  const series = chart.listSeries(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
+  const series = chart.plot(node).lines.slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
   const width = Math.floor((canvas.width + 2) / series.length) - 2
   const [left = [], right = []] = series.map((one) => renderArea(chart, one, at, { ...canvas, width }))
   return left.map((line, row) => `${padEnd(line, width + 2)}${right[row] ?? ''}`.trimEnd())
@@ -19,7 +19,7 @@ export function renderRunChart(chart: RunChart, at: number, node: string, canvas
 /** The highest threshold is aligned with the top of a row, so anything drawn above that row exceeds it. */
 function renderArea(
   { until, maxValue, thresholds, fault }: AreaChart,
-  { label, valueAt }: AreaSeries,
+  { label, points }: LinePlot['lines'][number],
   at: number,
   { width, height, paint, symbols }: Canvas,
 ): string[] {
@@ -29,6 +29,7 @@ function renderArea(
   const columns = width - labelWidth - 2
   if (rows < 2 || columns < 20) return []
   const rowsToLimit = Math.max(1, Math.min(rows - 1, Math.floor((rows * limit) / maxValue)))
+  const valueAt = (time: number) => points.findLast(([from]) => from <= time)?.[1] ?? 0
   const toRows = (value: number) => (value * rowsToLimit) / limit
   const times = Array.from({ length: columns }, (_, column) => (column / (columns - 1)) * until)
   const heights = times.map((time, column) =>
