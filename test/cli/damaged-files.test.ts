@@ -6,7 +6,12 @@ import { toCliFailure } from '../../lib/cli/process/failure.ts'
 import { decodeText } from '../../lib/common/decode-text.ts'
 import { loadConcepts } from '../../lib/course/study/concepts.ts'
 import { ContentError } from '../../lib/course/track/content-error.ts'
-import { findJournalDamage, journalPath, syncAndReadJournal } from '../../lib/course/workspace/journal.ts'
+import {
+  appendEntry,
+  findJournalDamage,
+  journalPath,
+  syncAndReadJournal,
+} from '../../lib/course/workspace/journal.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { createTempDir, track } from './workbench.ts'
 
@@ -34,18 +39,28 @@ it.each([
   expect(checkWorkspace(workspace.folder).kind).toBe(damage ? 'error' : 'ok')
 })
 
+const littleEndian = (text: string) => Buffer.from(text, 'utf16le')
+const bigEndian = (text: string) => littleEndian(text).swap16()
+
 describe.each([
-  ['little-endian', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
-  ['big-endian', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
-  ['unmarked', (text: string) => Buffer.from(text, 'utf16le')],
-])('%s UTF-16', (_, encode) => {
+  ['little-endian', littleEndian],
+  ['big-endian', bigEndian],
+])('%s UTF-16', (_, encodeUnmarked) => {
+  const encode = (text: string) => encodeUnmarked(`\uFEFF${text}`)
+
   it('is decoded in a data file', () => {
     expect(decodeText(encode('zoë,1.1'))).toBe('zoë,1.1')
   })
 
-  it('is read in a journal that continues in UTF-8', () => {
-    const workspace = createJournal(Buffer.concat([encode(entry), Buffer.from(`\n${second}`)]))
-    expect(syncAndReadJournal(workspace)).toHaveLength(2)
+  it.each([
+    ['with', encode],
+    ['without', encodeUnmarked],
+  ])('is read %s a byte order mark in a journal that continues in UTF-8', (_, save) => {
+    const program = 'zoë/节点上.ts'
+    const chosen = { kind: 'program', task: '1.1', at: '1', program } as const
+    const workspace = createJournal(save(`${entry}${JSON.stringify(chosen)}\r\n`))
+    appendEntry(workspace, { ...chosen, at: '2' })
+    expect(syncAndReadJournal(workspace)).toMatchObject([{ verdict: 'passed' }, { program }, { program }])
     expect(findJournalDamage(journalPath(workspace))).toBeUndefined()
   })
 

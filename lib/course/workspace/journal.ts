@@ -10,7 +10,6 @@ import {
   writeSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
-import { detectEncoding } from '../../common/decode-text.ts'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import type { Rating } from '../study/practice-order.ts'
 import { type Language, languages } from '../track/languages.ts'
@@ -184,17 +183,15 @@ function isDamaged(line: string, path: string): boolean {
 }
 
 /**
- * An editor may have added a byte order mark, or saved the journal as UTF-16, while later entries are still appended as
- * UTF-8. Entries are ASCII, apart from a program's name, so dropping UTF-16's lone zero bytes decodes both parts.
+ * An editor may have saved the journal as UTF-16, while later entries are still appended as UTF-8, so no one decoder can
+ * read it. The first part is decoded up to its last closing quote. Its remainder is ASCII with lone zero bytes.
  */
 function decodeLines(bytes: Buffer): string[] {
-  if (detectEncoding(bytes) === 'utf-8')
-    return bytes
-      .toString()
-      .replaceAll('\uFEFF', '')
-      .split(/\r\n?|\n/)
-  const text = bytes.toString('latin1').replace(/^[\xfe\xff]{2}/, '')
-  return text.replace(/(?<!\0)\0(?!\0)/g, '').split('\n')
+  const quote = /^.*(?="\0[,}])/s.exec(bytes.toString('latin1'))?.[0].length ?? 0
+  const end = quote - (quote % 2)
+  const saved = new TextDecoder(end === quote ? 'utf-16le' : 'utf-16be').decode(bytes.subarray(0, end))
+  const appended = bytes.toString('utf8', end).replace(/\uFEFF|(?<!\0)\0(?!\0)/g, '')
+  return (saved + appended).split(/\r\n?|\n/)
 }
 
 export function journalPath(workspace: Workspace): string {

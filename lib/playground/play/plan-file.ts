@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
-import { detectEncoding } from '../../common/decode-text.ts'
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
 import { UserError } from '../../common/user-error.ts'
 import { findTaskByName } from '../../course/track/find.ts'
 import { loadTrack } from '../../course/track/load.ts'
@@ -77,7 +77,7 @@ function readText(path: string): string {
     if (!stats.isFile()) throw new UserError('not-a-file', `${path} is a pipe or device. Use a regular file.`)
     if (stats.size > maxMegabytes * 1e6) throw createInvalidPlanError(path, `it exceeds ${maxMegabytes} MB`)
     const bytes = readFileSync(path)
-    return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes)
+    return new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal: true }).decode(bytes)
   } catch (error) {
     const code = getErrorCode(error)
     if (error instanceof UserError) throw error

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
-import { decodeText, detectEncoding } from '../../../common/decode-text.ts'
+import { decodeText } from '../../../common/decode-text.ts'
 import { isUntouchedStub } from '../../../course/track/stubs.ts'
 import { listImportTargets } from '../../../course/workspace/program-sources.ts'
 import { readBounded } from '../isolation/files.ts'
@@ -46,7 +46,7 @@ export class SourceReader {
     return {
       hash: createHash('sha256').update(bytes).digest('hex').slice(0, 16),
       isEmpty: source.trim() === '',
-      isPlainText: detectEncoding(bytes) === 'utf-8' && !bytes.includes(0) && !/^(%PDF|\{\\rtf)/.test(source),
+      isPlainText: !bytes.includes(0) && !/^(%PDF|\{\\rtf)/.test(source),
       isStub: isUntouchedStub(source),
       isEntryPoint: /\bexport\s+default\b|\bstdin\b|\bfunc main\(/.test(source),
       handlesMessages: /\.on\(|\bstdin\b|\bin_reply_to\b|\bfunc main\(/.test(source),
