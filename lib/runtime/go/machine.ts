@@ -1,6 +1,5 @@
 import type { ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import type { PreciseTime } from '../realm/nanosecond-clock.ts'
-import { Utf8Decoder, Utf8Encoder } from '../realm/text-encoding.ts'
 import { type Callback, failWithEnoent, fsStubs, maxTransferBytes, TransferBuffers } from './files.ts'
 import type { GoTimers } from './timers.ts'
 
@@ -216,8 +215,8 @@ export class GoMachine {
     const getPid = () => this.#host?.pid
     return {
       WebAssembly,
-      TextEncoder: Utf8Encoder,
-      TextDecoder: Utf8Decoder,
+      TextEncoder,
+      TextDecoder,
       clearTimeout: (timer: number) => this.#host?.timers.clear(timer),
       performance,
       Object,
@@ -257,7 +256,7 @@ export class GoMachine {
   }
 }
 
-const encoder = new Utf8Encoder()
+const encoder = new TextEncoder()
 
 /** By module. One is copied only when an instance is first reused, which never happens with isolated nodes. */
 const initialMemories = new WeakMap<object, Uint8Array>()

@@ -1,4 +1,3 @@
-import { Utf8Decoder } from '../realm/text-encoding.ts'
 import { host, loadPackage } from './host.ts'
 
 type BufferModule = typeof import('node:buffer')
@@ -63,8 +62,9 @@ export function createStringDecoderModule(): object {
   return { StringDecoder: new Proxy(Base, { construct }) }
 }
 
-const utf8 = new Utf8Decoder('utf-8', { ignoreBOM: true })
+const utf8 = new TextDecoder('utf-8', { ignoreBOM: true })
 
+/** The `buffer` package lacks `btoa` and `atob`, and core-js's versions need the `DOMException` that we hide from it. */
 function btoa(data: unknown): string {
   if (/[^\0-\xff]/.test(`${data}`)) throw new DOMException('Invalid character', 'InvalidCharacterError')
   return toBuffer(`${data}`, 'latin1').toString('base64')
@@ -80,6 +80,6 @@ function atob(data: unknown): string {
 
 /** Decodes a stream's chunks, which may end in the middle of a character. */
 export function createChunkDecoder(): (chunk: string | Uint8Array) => string {
-  const decoder = new Utf8Decoder('utf-8', { ignoreBOM: true })
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
   return (chunk) => (typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }))
 }

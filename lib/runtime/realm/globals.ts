@@ -1,3 +1,5 @@
+// Import this package nowhere else in a realm: it reads `Buffer` as it loads, which would later trigger our lazy getter.
+import { TextDecoder as StandardDecoder, TextEncoder } from '@exodus/bytes/encoding-lite.js'
 import type { NodePort } from '../../simulator/node/port.ts'
 import { hiddenStandardGlobalNames } from '../program/node-js-names.ts'
 import type { NodeJsHost } from './bridge.ts'
@@ -5,7 +7,6 @@ import type { NodeConsole } from './console.ts'
 import { labelOpaqueObjects } from './inspector.ts'
 import { installNewerBuiltIns } from './newer-built-ins.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
-import { Utf8Decoder, Utf8Encoder } from './text-encoding.ts'
 import { createTimerGlobals, type TimerContext } from './timers.ts'
 
 /** The per-incarnation state behind the realm's globals. */
@@ -51,11 +52,11 @@ export function installGlobals(current: () => IncarnationContext): void {
     crypto: createCrypto(random, (feature) => current().rejectFeature(feature)),
     console: createConsoleGlobal(() => current().nodeConsole),
     structuredClone: structuredClonePolyfill,
-    TextEncoder: Utf8Encoder,
-    TextDecoder: class TextDecoder extends Utf8Decoder {
+    TextEncoder,
+    TextDecoder: class TextDecoder extends StandardDecoder {
       constructor(label = 'utf-8', options = {}) {
-        super(label, options)
         if (!/^utf-?8$/i.test(label)) current().rejectFeature(`TextDecoder's encoding "${label}"`)
+        super(label, options)
       }
     },
     ...createTimerGlobals(current),
@@ -146,7 +147,7 @@ function createDate(now: () => number): DateConstructor {
   return SimulatedDate as unknown as DateConstructor
 }
 
-/** A version 4 UUID (RFC 9562). */
+/** A version 4 UUID (RFC 9562). A library would draw from the RNG in another order, which would change saved runs. */
 function randomUUID(random: () => number): string {
   let text = ''
   for (let index = 0; index < 36; index++) {
