@@ -16,8 +16,6 @@ export async function buildDeclarations() {
   const parts = [
     // Upgrades rewrite this file, but not the learner's tsconfig.json. TypeScript 5 has no library named es2025.
     '/// <reference lib="esnext" />',
-    // The stubs of earlier releases point to this file.
-    '// For a short guide to the node API, read .workbench/types/node-api.md in your workspace.',
     // The tasks augment an empty interface. One file can declare it whole.
     api.replace('interface TaskMessages {\n}', () =>
       messages.slice(messages.indexOf('interface '), messages.lastIndexOf('}')).replace(/^ {2}/gm, ''),
