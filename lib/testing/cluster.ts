@@ -1,3 +1,4 @@
+import { limitAsync } from 'es-toolkit/promise'
 import { formatValue } from '../common/format.ts'
 import { UserError } from '../common/user-error.ts'
 import { advanceWithTraffic, sendRequest } from '../playground/play/requests.ts'
@@ -40,7 +41,8 @@ export const createCluster: typeof api.createCluster = async (options) => {
   let trace: Trace
   let publicEvents: TraceEvent[] | undefined
   let hasWarned = false
-  const enqueue = createQueue()
+  // Runs tasks in call order. Unlike a chain of `then` calls, it keeps the calling test in async stack traces.
+  const enqueue = limitAsync(<T>(task: () => Promise<T>): Promise<T> => task(), 1)
 
   async function commit(next: Plan): Promise<void> {
     trace = await runPlan(bundle, next)
@@ -200,22 +202,4 @@ function requireSuccess(reply: Body | undefined, { node, body, timeoutMs }: Requ
 
 function createRequestError(code: unknown, message: string): Error {
   return Object.assign(new Error(message), { code })
-}
-
-/** Runs tasks in call order. Chaining with `then` instead would drop the calling test from async stack traces. */
-function createQueue(): <T>(task: () => Promise<T>) => Promise<T> {
-  let last = Promise.resolve()
-  return async (task) => {
-    const previous = last
-    let release = () => {}
-    last = new Promise((resolve) => {
-      release = resolve
-    })
-    await previous
-    try {
-      return await task()
-    } finally {
-      release()
-    }
-  }
 }

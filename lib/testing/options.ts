@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { UserError } from '../common/user-error.ts'
-import { defaultSeed } from '../course/track/default-seed.ts'
+import { defaultSeed, maxSeed } from '../course/track/default-seed.ts'
 import { resolveTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { checkProgramFile } from '../course/workspace/program-file.ts'
@@ -34,9 +34,6 @@ import { defaultCaps, type Latency, type Plan, type Topology } from '../simulato
 import { defaultStartSpreadMs, maxStartSpreadMs } from '../simulator/trace/start-times.ts'
 import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
 import { buildTopology, maxNodes, raiseCapsIfLarge } from './limits.ts'
-
-/** The same limit as `--seed`. */
-const maxSeed = 999_999_999_999
 
 const shapes = {
   mesh: fullMeshTopology,

@@ -1,6 +1,5 @@
-import type { NodePort } from '../../simulator/node/port.ts'
 import { createRuntime } from '../../simulator/node/runtime.ts'
-import { isThenable } from '../../simulator/node/timers.ts'
+import { isThenable, reportRejection } from '../../simulator/node/timers.ts'
 import { copyBody } from '../../simulator/protocol/json-copy.ts'
 import { isStartupTopology, type Json } from '../../simulator/protocol/message.ts'
 import { startupLabel, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
@@ -111,7 +110,7 @@ export function boot(bridge: HostBridge): RealmInstance {
         const main = resolveDefaultExport(loaded.exported)
         if (typeof main === 'string') return main
         const result: unknown = main(runtime.node)
-        if (isThenable(result)) void reportStartupRejection(result, port)
+        if (isThenable(result)) void reportRejection(port, result, startupLabel)
       } catch (error) {
         port.fail(error, startupLabel)
       }
@@ -145,14 +144,6 @@ export function boot(bridge: HostBridge): RealmInstance {
       )
     },
     captureStack: () => getStack(new ErrorConstructor()),
-  }
-}
-
-async function reportStartupRejection(startup: PromiseLike<unknown>, port: NodePort): Promise<void> {
-  try {
-    await startup
-  } catch (error) {
-    port.fail(error, startupLabel)
   }
 }
 

@@ -15,6 +15,18 @@ export type TimerRegistry = {
 const { min } = Math
 const maxDelayMs = 2_147_483_647
 
+export async function reportRejection(
+  port: NodePort,
+  result: PromiseLike<unknown>,
+  activity: string,
+): Promise<void> {
+  try {
+    await result
+  } catch (error) {
+    port.fail(error, activity)
+  }
+}
+
 export function createTimers(port: NodePort): TimerRegistry {
   const tasks: { [timer: number]: Task } = Object.create(null)
   let lastTimerId = 0
@@ -23,14 +35,6 @@ export function createTimers(port: NodePort): TimerRegistry {
     if (tasks[timer] === undefined) return
     delete tasks[timer]
     port.clearTimer(timer)
-  }
-
-  async function reportRejection(result: PromiseLike<unknown>, activity: string): Promise<void> {
-    try {
-      await result
-    } catch (error) {
-      port.fail(error, activity)
-    }
   }
 
   return {
@@ -53,7 +57,7 @@ export function createTimers(port: NodePort): TimerRegistry {
       try {
         const { run } = task
         const result = run()
-        if (isThenable(result)) void reportRejection(result, task.activity)
+        if (isThenable(result)) void reportRejection(port, result, task.activity)
       } catch (error) {
         port.fail(error, task.activity)
       }

@@ -213,7 +213,7 @@ function describeInstance(value: object): string {
   }
 }
 
-/** Describes an object after `object["__proto__"] = value`. Mistake detectors look for this constant. */
+/** Describes an object after `object["__proto__"] = value`. */
 export const modifiedPrototypeMessage =
   'an object with a modified prototype (for example, from assigning to the key "__proto__")'
 
@@ -223,10 +223,6 @@ function describeType(value: unknown): string {
       return 'undefined'
     case 'bigint':
       return 'a BigInt'
-    case 'symbol':
-      return 'a symbol'
-    case 'function':
-      return 'a function'
     case 'object':
       return value === null ? 'null' : isArray(value) ? 'an array' : 'an object'
     default:
