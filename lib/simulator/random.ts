@@ -13,7 +13,10 @@ export function createRng(seed: number, name: string): Rng {
   return () => uniformFloat64(generator)
 }
 
-/** Derives four 32-bit state words from two multiplicative hashes. Using 64 bits makes collisions unlikely. */
+/**
+ * Derives four 32-bit state words from two multiplicative hashes. Using 64 bits makes collisions unlikely. Any other hash
+ * would change the run of every seed.
+ */
 function hashToState(text: string): number[] {
   let low = 0x811c9dc5
   let high = 0x1b873593

@@ -41,5 +41,5 @@ function createHash(name: string) {
   }
 }
 
-/** Returns one character per byte. Lone surrogates become U+FFFD, as in Node.js. */
+/** Returns one character per byte, because `host.hash` takes a string. Lone surrogates become U+FFFD, as in Node.js. */
 const encodeUtf8 = (text: string) => unescape(encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd')))

@@ -4,7 +4,7 @@ import { EventEmitter, on } from './events.ts'
 import { host, packageProcess } from './host.ts'
 import type { StdinShim } from './streams.ts'
 
-/** A subset of `readline.Interface`. Buffers lines until there is a listener. */
+/** A subset of `readline.Interface`. Buffers lines until there is a listener. Node's own would leak the host. */
 class Interface extends EventEmitter {
   readonly #input: Readable
   readonly #isStdin: boolean

@@ -3,7 +3,7 @@ import type { Inspector } from './inspector.ts'
 const isObject = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null)
 
-/** Draws `data` as Node's `console.table` does. `properties` selects the columns. */
+/** Draws `data` exactly as Node's `console.table` does, which a realm can't call. `properties` selects the columns. */
 export function formatTable(data: object, properties: string[] | undefined, inspector: Inspector): string {
   const formatCell = (value: unknown) => {
     const isLarge = isObject(value) && !Array.isArray(value) && Object.keys(value).length > 2

@@ -17,7 +17,7 @@ export type NodeConsole = ReturnType<typeof createConsole>
 
 const { create } = Object
 
-/** Node's `console` for one node incarnation. */
+/** Node's `console` for one node incarnation. Node's own is a host object, which must not enter a realm. */
 export function createConsole({ stdout, stderr, getInspector, uptime }: ConsoleHost) {
   let indent = ''
   const counts: { [label: string]: number } = create(null)

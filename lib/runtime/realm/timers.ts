@@ -86,6 +86,7 @@ export class Timeout {
   }
 }
 
+/** Node's own timers use real time, and are host objects, which must not enter a realm. */
 export function createTimerGlobals(current: () => TimerContext) {
   const clear = (timer: unknown) => {
     if (timer instanceof Timeout) timer.close()

@@ -151,7 +151,7 @@ async function runOnce(program: RealmProgram, command: RunPlanCommand): Promise<
   return end
 }
 
-/** Handles commands one at a time, in order. */
+/** Handles commands one at a time, in order. Unlike `readline`, it ends a line only at a line feed. */
 function listen(): void {
   let partialLine = ''
   let queue = Promise.resolve()

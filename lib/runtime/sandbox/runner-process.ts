@@ -130,6 +130,7 @@ export class RunnerProcess {
     this.onEnd()
   }
 
+  /** Splits the output into lines. `readline` can't limit a line's length. */
   #read(chunk: string): void {
     if (this.#lineLength > maxLineLength) return
     this.chunksReceived++
