@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { expectUsageError, gradeAsJson } from './in-process.ts'
+import { expectUsageError, gradeAsJson, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 
 const echo = "export default (node) => node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo }))\n"
@@ -20,6 +20,11 @@ it.each([
 ])('grades %s', async (file, files) => {
   const { report } = await gradeAsJson(['0.1', '--file', file], { cwd: createTempDir(files) })
   expect(report.verdict).toBe('passed')
+})
+
+it('simulates a source file in `test`, whatever the case of its extension', async () => {
+  const cwd = createTempDir({ 'echo.JS': echo })
+  expect((await runWorkbench('test -w echo --bin echo.JS --time-limit 1', { cwd })).code).toBe(0)
 })
 
 it('says that Go needs a lowercase extension', async () => {

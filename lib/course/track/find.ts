@@ -40,11 +40,11 @@ function getNames(task: Task): string[] {
 /** Whether the path ends like that of the task's file in a workspace. */
 export function isPathOf(task: Task, path: string): boolean {
   if (basename(path.replace(/[\\/]main\.go$/, '')) === getGoFolderName(task)) return true
-  const stem = basename(path).replace(/\.[cm]?[jt]s$/, '')
+  const stem = basename(path).replace(/\.[cm]?[jt]s$/i, '')
   return stem === basename(task.folder) && basename(dirname(path)) === basename(dirname(task.folder))
 }
 
 function suggestTasks(tasks: Task[], query: string): Task[] {
-  const stem = basename(query.replaceAll('\\', '/')).replace(/\.[cm]?[jt]s$/, '')
+  const stem = basename(query.replaceAll('\\', '/')).replace(/\.[cm]?[jt]s$/i, '')
   return findClosestMatches(stem, tasks, getNames)
 }

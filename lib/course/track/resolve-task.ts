@@ -31,7 +31,7 @@ export function requireTask(track: Track, name: string, cwd: string): Task {
       'unknown-task',
       `Unknown task "${name}". For Fly.io's exercises, use task 1.1 (3a and 3b), 1.5 (3c) or 2.5 (3d and 3e).`,
     )
-  if (/\.(test|spec)\.[cm]?[jt]s$/.test(name))
+  if (/\.(test|spec)\.[cm]?[jt]s$/i.test(name))
     throw new UserError('unknown-task', `${name} is a test, not a task. To run it, use \`npx vitest run\`.`)
   const suggestions = lookup.suggestions.map(({ number, slug }) => `${number} (${slug})`)
   const problem = `Unknown task "${name}".`

@@ -68,7 +68,7 @@ async function addMessageSlip(
 ) {
   const { findMessageSlip } = await import('../../analysis/explain/stray-messages.ts')
   const bundled = result.bundle?.sourceMap.sourcesContent ?? []
-  const isUnbundledSource = bundled.length === 0 && /\.(go|py|rb|[cm]?[jt]s)$/.test(file)
+  const isUnbundledSource = bundled.length === 0 && /\.(go|py|rb|[cm]?[jt]s)$/i.test(file)
   const sources = isUnbundledSource ? [await readFile(file, 'utf8').catch(() => '')] : bundled
   return { ...result, report: addSlipToReport(result.report, findMessageSlip(run, check, sources)) }
 }

@@ -146,7 +146,7 @@ function selectSubmissions({ args, options, context }: GradeInvocation): TaskSub
 
 /** A task may be named by the path of its file in one language, which needn't be its current program. */
 function findNamedFile(task: Task, args: string[], { cwd }: CliContext): string | undefined {
-  const path = args.find((name) => /\.(ts|go)$/.test(name) && isPathOf(task, resolve(cwd, name)))
+  const path = args.find((name) => /\.(ts|go)$/i.test(name) && isPathOf(task, resolve(cwd, name)))
   const workspace = locateWorkspace(cwd)
   if (path === undefined || workspace === undefined) return undefined
   const file = taskFilePath(workspace, task, getLanguage(path))

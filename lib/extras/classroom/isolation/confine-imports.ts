@@ -24,9 +24,7 @@ export function confineImports(root: string, onRead: (file: string) => void): Co
           if (dataLoader !== undefined) return { contents: bytes, loader: dataLoader }
           // esbuild follows a source map comment to any file, bypassing plugins. The columns must stay the same.
           const contents = bytes.toString().replace(/([#@] sourceMappingURL)=/g, '$1:')
-          // esbuild doesn't recognize uppercase extensions.
-          const language = /\.[cm]?([jt]s)$/.exec(file.toLowerCase())?.[1] as Loader | undefined
-          return { contents, loader: language ?? 'default' }
+          return { contents, loader: 'default' }
         })
       },
     },

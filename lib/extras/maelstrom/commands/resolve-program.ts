@@ -35,7 +35,7 @@ const interpreters: Record<string, string[]> = {
 export function resolveProgram(argv: string[], shell: Shell): TestProgram & { warning?: ProgramWarning } {
   const [name = '', ...args] = argv[0] === 'node' && argv.length > 1 ? argv.slice(1) : argv
   const file = resolveGoMainFile(resolve(shell.cwd, expandHome(name, shell)))
-  const isSource = /^\.(go|[mc]?[jt]s)$/.test(extname(file)) && existsSync(file)
+  const isSource = /^\.(go|[mc]?[jt]s)$/i.test(extname(file)) && existsSync(file)
   // In `--bin go run .`, "go" is a command even if a folder has that name.
   const isShadowed =
     args.length > 0 && findOnPath(name, shell) !== undefined && !isFile(resolve(shell.cwd, name))
@@ -63,7 +63,7 @@ export function resolveExecutable([word = '', ...args]: string[], shell: Shell):
   const format = readFileFormat(file)
   if (format.kind === 'script') return resolveScript(file, args, format, shell)
   if (format.kind === 'other') rejectSourceCode(source)
-  const interpreter = format.kind === 'other' ? interpreters[extname(file)] : undefined
+  const interpreter = format.kind === 'other' ? interpreters[extname(file).toLowerCase()] : undefined
   if (interpreter !== undefined)
     return { kind: 'command', command: resolveInterpreter(interpreter, file, args, shell) }
   rejectForeignBinary(file, format)
@@ -148,9 +148,9 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
 }
 
 function rejectSourceCode(file: string): void {
-  if (/^\.(go|[mc]?ts)$/.test(extname(file)))
+  if (/^\.(go|[mc]?ts)$/i.test(extname(file)))
     throw new UserError('source-file', `${basename(file)} is source code. Use --file instead of --bin.`)
-  if (/^\.(c|cc|cpp|cs|hs|java|kt|rs|toml|zig)$/.test(extname(file)))
+  if (/^\.(c|cc|cpp|cs|hs|java|kt|rs|toml|zig)$/i.test(extname(file)))
     throw new UserError(
       'source-file',
       `${basename(file)} isn't a program. Compile it, and pass the executable.`,

@@ -8,7 +8,7 @@ const cwd = createTempDir({
       const { src, dest, body } = JSON.parse(line)
       console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo } }))
     })`,
-  'upper.JS': '#!/usr/bin/env node\n',
+  'view.jsx': '#!/usr/bin/env node\n',
 })
 const test = 'test -w echo --node-count 1 --time-limit 1 --json'
 
@@ -28,7 +28,7 @@ it.each([
   ['grade 0.1 --bin node --no-warnings echo.cjs --no-color', 'flags go after --'],
   [`${test} --bin echo.cjs foo`, 'add --real'],
   [`${test} --bin node echo.cjs -- --fast`, 'add --real'],
-  [`${test} --bin upper.JS`, 'add --real'],
+  [`${test} --bin view.jsx`, 'add --real'],
   ['test 0.1 --bin echo.cjs', 'add --real'],
   ['test --bin node -w echo echo.cjs', 'arguments go right after its name'],
   [
