@@ -13,6 +13,7 @@ import {
   syncAndReadJournal,
 } from '../../lib/course/workspace/journal.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
+import { contentError } from '../course/track/exercises.ts'
 import { createTempDir, track } from './workbench.ts'
 
 const entry = `${JSON.stringify({ kind: 'attempt', task: '1.1', at: '', verdict: 'passed', stars: 0, seed: 1 })}\n`
@@ -75,18 +76,17 @@ describe.each([
 
 describe('a malformed study file', () => {
   it.each([
-    ['invalid-link', 'Source: none'],
-    ['unclosed-code-block', '```'],
-  ])('has the line of an %s', (reason, line) => {
+    ['invalid link', 'Source: none', 'got "- none"'],
+    ['unclosed code block', '```', 'never closed'],
+  ])('has the line of an %s', (_, line, problem) => {
     const root = createTempDir({
       'exercises/study/concepts.md': `## Node\n- Tasks: 1.1\n\nText.\n\n${line}\n`,
     })
-    const expected = expect.objectContaining({ reason, location: expect.stringMatching(/:6$/) })
-    expect(() => loadConcepts(root, track)).toThrow(expected)
+    expect(() => loadConcepts(root, track)).toThrow(contentError(problem, ':6'))
   })
 
   it('is reported without a stack trace', () => {
-    const error = new ContentError('empty', 'concepts.md:6', 'no text.')
+    const error = new ContentError('concepts.md:6', 'no text.')
     const { message } = toCliFailure(error, { version: '1', argv: [] })
     expect(message.split('\n')).toEqual([error.message, expect.any(String)])
   })

@@ -24,8 +24,7 @@ export function loadConcepts(root: string, track: Track): Concept[] {
     const aliases = entry.fields.get('also')
     const also = aliases === undefined ? [] : parseNames(aliases)
     for (const name of [entry.title, ...also]) {
-      if (seen.has(normalizeTerm(name)))
-        throw new ContentError('duplicate', entry.location, `duplicate term "${name}".`)
+      if (seen.has(normalizeTerm(name))) throw new ContentError(entry.location, `duplicate term "${name}".`)
       seen.add(normalizeTerm(name))
     }
     const tasks = parseTaskNumbers(requireFragment(entry.fields, 'tasks'), track)
@@ -40,9 +39,8 @@ function splitSources({ title, location, text }: StudyEntry): { text: string; so
     .filter((line) => !line.startsWith(sourcePrefix))
     .join('\n')
     .trim()
-  if (sources.length === 0)
-    throw new ContentError('no-source', location, `"${title}" needs a "Source: [text](url)" line.`)
-  if (body === '') throw new ContentError('empty', location, `"${title}" has no definition.`)
+  if (sources.length === 0) throw new ContentError(location, `"${title}" needs a "Source: [text](url)" line.`)
+  if (body === '') throw new ContentError(location, `"${title}" has no definition.`)
   const items = sources.map((line) => ({ ...line, text: `- ${line.text.slice(sourcePrefix.length).trim()}` }))
   return { text: body, sources: parseLinks(items) }
 }

@@ -37,10 +37,9 @@ export function parseEntries(source: string, file: string, schema: EntrySchema):
       if (entries.some((other) => other.title === title)) throw duplicateError(heading.location, title)
       entries.push(parseEntry(block, schema))
     } else if (entry && level === 3) addSection(entry, block, schema)
-    else if (entry)
-      throw new ContentError('invalid-heading', heading.location, `unexpected heading "${heading.text}".`)
+    else if (entry) throw new ContentError(heading.location, `unexpected heading "${heading.text}".`)
   }
-  if (entries.length === 0) throw new ContentError('no-entries', file, 'expected at least one "## " heading.')
+  if (entries.length === 0) throw new ContentError(file, 'expected at least one "## " heading.')
   for (const entry of entries) assertComplete(entry, schema)
   return entries
 }
@@ -61,8 +60,7 @@ function splitAtHeadings(source: string, file: string): Block[] {
     if (hashes && !codeBlockStart) blocks.push({ level: hashes.length, title, heading: line, lines: [] })
     else blocks.at(-1)?.lines.push(line)
   }
-  if (codeBlockStart)
-    throw new ContentError('unclosed-code-block', codeBlockStart, 'this code block is never closed.')
+  if (codeBlockStart) throw new ContentError(codeBlockStart, 'this code block is never closed.')
   return blocks
 }
 
@@ -95,23 +93,23 @@ function addField({ fields }: StudyEntry, { text, location }: TextFragment, sche
   const value = text.slice(colon + 1).trim()
   assertAllowed('field', name, [...schema.fields, ...(schema.optional ?? [])], location)
   if (fields.has(name)) throw duplicateError(location, name)
-  if (value === '') throw new ContentError('empty', location, `"${name}" is empty.`)
+  if (value === '') throw new ContentError(location, `"${name}" is empty.`)
   fields.set(name, { text: value, location })
 }
 
 function assertAllowed(kind: string, name: string, allowed: readonly string[], location: string): void {
   if (allowed.includes(name)) return
   const message = `unknown ${kind} "${name}". Allowed: ${allowed.join(', ') || 'none'}.`
-  throw new ContentError(`unknown-${kind}`, location, message)
+  throw new ContentError(location, message)
 }
 
 function assertComplete({ title, location, fields, sections }: StudyEntry, schema: EntrySchema): void {
   const missing =
     schema.fields.find((name) => !fields.has(name)) ?? schema.sections.find((name) => !sections.has(name))
-  if (missing) throw new ContentError('missing', location, `"${title}" is missing "${missing}".`)
+  if (missing) throw new ContentError(location, `"${title}" is missing "${missing}".`)
   for (const [name, { text, location }] of sections)
-    if (text === '') throw new ContentError('empty', location, `"${name}" is empty.`)
+    if (text === '') throw new ContentError(location, `"${name}" is empty.`)
 }
 
 const duplicateError = (location: string, name: string) =>
-  new ContentError('duplicate', location, `"${name}" appears twice.`)
+  new ContentError(location, `"${name}" appears twice.`)

@@ -39,7 +39,7 @@ export function loadInterviewQuestions(root: string, track: Track): InterviewQue
   const ids = new Set<string>()
   return entries.map(({ title, fields, sections }, index) => {
     const { text: id, location } = requireFragment(fields, 'id')
-    if (ids.has(id)) throw new ContentError('duplicate', location, `the ID "${id}" appears twice.`)
+    if (ids.has(id)) throw new ContentError(location, `the ID "${id}" appears twice.`)
     ids.add(id)
     const challenges = fields.get('challenges')
     return {
@@ -62,7 +62,7 @@ export function loadInterviewQuestions(root: string, track: Track): InterviewQue
 function parseKeyPoints({ lines }: StudyPassage): string[] {
   return lines.map(({ text, location }) => {
     if (text.startsWith('- ')) return text.slice(2).trim()
-    throw new ContentError('invalid-key-point', location, `expected "- " and a key point, got "${text}".`)
+    throw new ContentError(location, `expected "- " and a key point, got "${text}".`)
   })
 }
 
@@ -71,7 +71,7 @@ function parseFollowUps({ text, location }: StudyPassage): FollowUp[] {
     const [question = '', answer, ...extra] = pair.split(/^A: /m).map((part) => part.trim())
     if (question.startsWith('Q: ') && answer && extra.length === 0)
       return { question: question.slice(3), answer }
-    throw new ContentError('invalid-follow-up', location, 'expected one "A: " line after each "Q: " line.')
+    throw new ContentError(location, 'expected one "A: " line after each "Q: " line.')
   })
 }
 

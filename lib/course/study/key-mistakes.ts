@@ -29,11 +29,11 @@ export function loadKeyMistakes(root: string, track: Track): KeyMistake[] {
     const repair = fields.get('repair')?.text ?? title
     for (const task of allTasks(track).filter(({ number }) => numbers.includes(number))) {
       if (!existsSync(mistakeFile(task, title)))
-        throw new ContentError('no-program', location, `task ${task.number} has no mistakes/${title}.ts.`)
+        throw new ContentError(location, `task ${task.number} has no mistakes/${title}.ts.`)
       if (!existsSync(repairedFile(task, repair)))
-        throw new ContentError('no-program', location, `task ${task.number} has no repairs/${repair}.ts.`)
+        throw new ContentError(location, `task ${task.number} has no repairs/${repair}.ts.`)
     }
-    if (text.text === '') throw new ContentError('empty', location, `explain why "${title}" matters.`)
+    if (text.text === '') throw new ContentError(location, `explain why "${title}" matters.`)
     return {
       slug: title,
       tasks: numbers,

@@ -28,7 +28,7 @@ export function loadPrerequisites(root: string, track: Track): Prerequisite[] {
   return entries.map(({ title, location, fields, text, sections }) => {
     const from = parseTaskNumbers(requireFragment(fields, 'from'), track)
     const practice = fields.get('practice')
-    if (text.text === '') throw new ContentError('empty', location, `"${title}" has no description.`)
+    if (text.text === '') throw new ContentError(location, `"${title}" has no description.`)
     return {
       title,
       from,

@@ -23,8 +23,7 @@ export function loadReadingList(root: string, track: Track): ReadingItem[] {
   })
   return entries.map(({ title, fields, text, sections }) => {
     const year = requireFragment(fields, 'year')
-    if (!/^\d{4}$/.test(year.text))
-      throw new ContentError('invalid-year', year.location, `invalid year "${year.text}".`)
+    if (!/^\d{4}$/.test(year.text)) throw new ContentError(year.location, `invalid year "${year.text}".`)
     return {
       title,
       by: requireFragment(fields, 'by').text,

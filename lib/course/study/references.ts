@@ -10,7 +10,7 @@ export function parseTaskNumbers(fragment: TextFragment, track: Track): string[]
   const tasks = allTasks(track)
   for (const number of numbers) {
     if (!tasks.some((task) => task.number === number))
-      throw new ContentError('unknown-task', fragment.location, `unknown task "${number}".`)
+      throw new ContentError(fragment.location, `unknown task "${number}".`)
   }
   return numbers
 }
@@ -23,14 +23,13 @@ export function parseNames({ text }: TextFragment): string[] {
 export function parseLinks(lines: TextFragment[]): SourceLink[] {
   return lines.map(({ text: item, location }) => {
     const match = /^- \[([^\]]+)\]\((\S+)\)$/.exec(item.trim())
-    if (match === null)
-      throw new ContentError('invalid-link', location, `expected "- [text](url)", got "${item}".`)
+    if (match === null) throw new ContentError(location, `expected "- [text](url)", got "${item}".`)
     return { text: String(match[1]), url: parseUrl({ text: String(match[2]), location }) }
   })
 }
 
 export function parseUrl({ text, location }: TextFragment): string {
   if (!URL.canParse(text) || !/^https?:$/.test(new URL(text).protocol))
-    throw new ContentError('invalid-url', location, `"${text}" isn't an HTTP(S) URL.`)
+    throw new ContentError(location, `"${text}" isn't an HTTP(S) URL.`)
   return text
 }

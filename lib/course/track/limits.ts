@@ -53,7 +53,6 @@ export function parseLimits(entries: string[], file: string): Amount[] {
     const [, name = '', amount] = /^([a-z-]+)(?:=([1-9]\d*))?$/.exec(entry) ?? []
     if (!Object.hasOwn(quantities, name))
       throw new ContentError(
-        'invalid-field',
         file,
         `expected a limit such as "values" or "nodes=100", got "${entry}". Use: ${Object.keys(quantities).join(', ')}.`,
       )

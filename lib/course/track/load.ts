@@ -25,7 +25,7 @@ export function loadTrack(root = findPackageRoot()): Track {
     for (const taskFolder of listNumberedFolders(subtrackFolder.folder, { allowGaps }))
       addTask(track, loadTask(taskFolder, subtrack))
   }
-  if (track.tasks.length === 0) throw new ContentError('no-tasks', exercises, 'no tasks found.')
+  if (track.tasks.length === 0) throw new ContentError(exercises, 'no tasks found.')
   return track
 }
 
@@ -49,7 +49,7 @@ function listNumberedFolders(parent: string, { minNumber = 1, allowGaps = false 
   const first = folders[0]?.number === minNumber ? minNumber : 1
   for (const [index, { folder, number }] of folders.entries()) {
     if (number !== index + first)
-      throw new ContentError('misnumbered', folder, `numbers must be consecutive. Expected ${index + first}.`)
+      throw new ContentError(folder, `numbers must be consecutive. Expected ${index + first}.`)
   }
   return folders
 }
@@ -70,14 +70,10 @@ function addTask(track: Track, task: Task): void {
   const eligible = allTasks(track).filter((other) => !isOptional(other) || other.subtrack === task.subtrack)
   for (const number of task.builds) {
     if (!eligible.some((other) => other.number === number))
-      throw new ContentError('invalid-dependency', file, `${number} must be an earlier, required task.`)
+      throw new ContentError(file, `${number} must be an earlier, required task.`)
   }
   const duplicate = allTasks(track).find(({ slug }) => slug === task.slug)
   if (duplicate !== undefined)
-    throw new ContentError(
-      'duplicate',
-      task.folder,
-      `${duplicate.folder} already uses the slug "${task.slug}".`,
-    )
+    throw new ContentError(task.folder, `${duplicate.folder} already uses the slug "${task.slug}".`)
   ;(isOptional(task) ? track.optional : track.tasks).push(task)
 }

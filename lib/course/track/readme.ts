@@ -12,8 +12,8 @@ export function readReadme(folder: string, label: string): { title: string; body
   const prefix = `# ${label} `
   const title = heading.slice(prefix.length).trim()
   if (!heading.startsWith(prefix) || title === '')
-    throw new ContentError('invalid-heading', file, `expected "${prefix}<title>", got "${heading}".`)
+    throw new ContentError(file, `expected "${prefix}<title>", got "${heading}".`)
   const body = lines.join('\n').trim()
-  if (body === '') throw new ContentError('empty', file, 'no text after the title.')
+  if (body === '') throw new ContentError(file, 'no text after the title.')
   return { title, body }
 }

@@ -13,18 +13,13 @@ export function readTaskSettings(folder: string): Pick<Task, 'level' | 'builds' 
   const { level, builds = [], startsFrom, limits = [], ...others } = readFields(file)
   const [unknown] = Object.keys(others)
   if (unknown !== undefined)
-    throw new ContentError(
-      'unknown-field',
-      file,
-      `unknown field "${unknown}". Use: level, builds, startsFrom, limits.`,
-    )
+    throw new ContentError(file, `unknown field "${unknown}". Use: level, builds, startsFrom, limits.`)
   if (level !== 'beginner' && level !== 'intermediate' && level !== 'advanced')
-    throw new ContentError('invalid-level', file, '"level" must be beginner, intermediate or advanced.')
+    throw new ContentError(file, '"level" must be beginner, intermediate or advanced.')
   if (!isStringArray(builds) || !isStringArray(limits))
-    throw new ContentError('invalid-field', file, '"builds" and "limits" must be arrays of strings.')
+    throw new ContentError(file, '"builds" and "limits" must be arrays of strings.')
   const start = builds.find((number) => number === startsFrom)
-  if (start !== startsFrom)
-    throw new ContentError('invalid-field', file, '"startsFrom" must be one of the tasks in "builds".')
+  if (start !== startsFrom) throw new ContentError(file, '"startsFrom" must be one of the tasks in "builds".')
   return { level, builds, startsFrom: start, limits: parseLimits(limits, file) }
 }
 
@@ -33,7 +28,7 @@ function readFields(file: string): Record<string, unknown> {
   try {
     return JSON.parse(text) ?? {}
   } catch (error) {
-    throw new ContentError('invalid-json', file, String(error))
+    throw new ContentError(file, String(error))
   }
 }
 

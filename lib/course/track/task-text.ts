@@ -68,16 +68,16 @@ function parseTopic(section: Section, file: string): HintContent[] {
   const [, topic, checkIds] = /^## ([^:]+)(?:: ([\w-]+(?:, [\w-]+)*))?$/.exec(section.heading) ?? []
   if (topic === undefined) {
     const message = `expected "## <topic>" or "## <topic>: <check IDs>", got "${section.heading}".`
-    throw new ContentError('invalid-heading', file, message)
+    throw new ContentError(file, message)
   }
   let stepsLeft = [...hintSteps]
   return splitSections(section.body, '###').map(({ heading, body }) => {
     const step = stepsLeft.find((name) => heading.toLowerCase() === `### ${name}`)
     if (step === undefined) {
       const message = `expected "### Nudge", "### Approach" or "### Code" under "${topic}", in that order, got "${heading}".`
-      throw new ContentError('invalid-heading', file, message)
+      throw new ContentError(file, message)
     }
-    if (body === '') throw new ContentError('empty', file, `the ${step} of "${topic}" is empty.`)
+    if (body === '') throw new ContentError(file, `the ${step} of "${topic}" is empty.`)
     stepsLeft = hintSteps.slice(hintSteps.indexOf(step) + 1)
     return { topic, step, checks: checkIds?.split(', ') ?? [], text: body }
   })

@@ -41,19 +41,19 @@ describe('parseEntries', () => {
   })
 
   it.each([
-    ['a file without entries', '# Title\n\nText.\n', 'no-entries', 'a.md'],
-    ['a duplicate entry', `## One\n${body}\n## One\n${body}`, 'duplicate', 'a.md:9'],
-    ['an unknown field', `## One\n- Task: 1.1\n${body}`, 'unknown-field', 'a.md:2'],
-    ['a duplicate field', `## One\n- Tasks: 1.2\n${body}`, 'duplicate', 'a.md:3'],
-    ['an empty field', '## One\n- Tasks:\n', 'empty', 'a.md:2'],
-    ['a missing field', `## One\n${body.replace('- By: Ada\n', '')}`, 'missing', 'a.md:1'],
-    ['an unknown section', `## One\n${body}\n### Extra\nX`, 'unknown-section', 'a.md:9'],
-    ['a duplicate section', `## One\n${body}\n### More\nX`, 'duplicate', 'a.md:9'],
-    ['a missing section', `## One\n${body.replace('### More\nNo.', '')}`, 'missing', 'a.md:1'],
-    ['an empty section', `## One\n${body.replace('Yes.', '')}`, 'empty', 'a.md:5'],
-    ['a level 4 heading', `## One\n${body}\n#### Deep`, 'invalid-heading', 'a.md:9'],
-    ['a second title', `## One\n${body}\n# Again`, 'invalid-heading', 'a.md:9'],
-  ])('rejects %s', (_, text, reason, location) => {
-    expect(() => parse(text)).toThrow(contentError(reason, location))
+    ['a file without entries', '# Title\n\nText.\n', 'at least one', 'a.md'],
+    ['a duplicate entry', `## One\n${body}\n## One\n${body}`, 'appears twice', 'a.md:9'],
+    ['an unknown field', `## One\n- Task: 1.1\n${body}`, 'unknown field', 'a.md:2'],
+    ['a duplicate field', `## One\n- Tasks: 1.2\n${body}`, 'appears twice', 'a.md:3'],
+    ['an empty field', '## One\n- Tasks:\n', 'is empty', 'a.md:2'],
+    ['a missing field', `## One\n${body.replace('- By: Ada\n', '')}`, 'is missing', 'a.md:1'],
+    ['an unknown section', `## One\n${body}\n### Extra\nX`, 'unknown section', 'a.md:9'],
+    ['a duplicate section', `## One\n${body}\n### More\nX`, 'appears twice', 'a.md:9'],
+    ['a missing section', `## One\n${body.replace('### More\nNo.', '')}`, 'is missing', 'a.md:1'],
+    ['an empty section', `## One\n${body.replace('Yes.', '')}`, 'is empty', 'a.md:5'],
+    ['a level 4 heading', `## One\n${body}\n#### Deep`, 'unexpected heading', 'a.md:9'],
+    ['a second title', `## One\n${body}\n# Again`, 'unexpected heading', 'a.md:9'],
+  ])('rejects %s', (_, text, problem, location) => {
+    expect(() => parse(text)).toThrow(contentError(problem, location))
   })
 })

@@ -69,16 +69,16 @@ describe('loadInterviewQuestions', () => {
   })
 
   it.each([
-    ['an unknown task', question.replace('2.1', '7.7'), 'unknown-task', 2],
-    ['a source without a link', question.replace(link, 'X'), 'invalid-link', 23],
-    ['an invalid URL', question.replace('https:', 'htps:'), 'invalid-url', 23],
-    ['a key point outside the list', question.replace('- Two', 'Two'), 'invalid-key-point', 9],
-    ['a follow-up without an answer', question.replace('A: Done', 'Done'), 'invalid-follow-up', 14],
-    ['an answer without a follow-up', question.replace('Q: Then', 'Then'), 'invalid-follow-up', 14],
-    ['a repeated ID', `${question}\n${question.replace('Why?', 'How?')}`, 'duplicate', 27],
-  ])('rejects %s', (_, text, reason, line) => {
+    ['an unknown task', question.replace('2.1', '7.7'), 'unknown task', 2],
+    ['a source without a link', question.replace(link, 'X'), 'got "- X"', 23],
+    ['an invalid URL', question.replace('https:', 'htps:'), 'HTTP', 23],
+    ['a key point outside the list', question.replace('- Two', 'Two'), 'a key point', 9],
+    ['a follow-up without an answer', question.replace('A: Done', 'Done'), 'one "A: " line', 14],
+    ['an answer without a follow-up', question.replace('Q: Then', 'Then'), 'one "A: " line', 14],
+    ['a repeated ID', `${question}\n${question.replace('Why?', 'How?')}`, 'appears twice', 27],
+  ])('rejects %s', (_, text, problem, line) => {
     expect(() => loadFixture(loadInterviewQuestions, 'interview.md', text)).toThrow(
-      contentError(reason, `interview.md:${line}`),
+      contentError(problem, `interview.md:${line}`),
     )
   })
 })
@@ -123,18 +123,18 @@ describe('the glossary', () => {
   })
 
   it.each([
-    ['a missing source', concept.replace(/Source.*/, ''), 'no-source', 1],
-    ['an empty definition', concept.replace('A set that grows.', ''), 'empty', 1],
-    ['a duplicate term', concepts.replace('Spanning tree', 'GSet'), 'duplicate', 8],
+    ['a missing source', concept.replace(/Source.*/, ''), 'Source:', 1],
+    ['an empty definition', concept.replace('A set that grows.', ''), 'no definition', 1],
+    ['a duplicate term', concepts.replace('Spanning tree', 'GSet'), 'duplicate term', 8],
     [
       'an alias that duplicates a term',
       concepts.replace('- Tasks: 2.1', '- Tasks: 2.1\n- Also: g sets'),
-      'duplicate',
+      'duplicate term',
       8,
     ],
-  ])('rejects %s', (_, text, reason, line) => {
+  ])('rejects %s', (_, text, problem, line) => {
     expect(() => loadFixture(loadConcepts, 'concepts.md', text)).toThrow(
-      contentError(reason, `concepts.md:${line}`),
+      contentError(problem, `concepts.md:${line}`),
     )
   })
 })
@@ -159,11 +159,11 @@ describe('loadReadingList', () => {
   })
 
   it.each([
-    ['an invalid year', paper.replace('1987', 'long ago'), 'invalid-year', 3],
-    ['an invalid URL', paper.replace('https://', ''), 'invalid-url', 4],
-  ])('rejects %s', (_, text, reason, line) => {
+    ['an invalid year', paper.replace('1987', 'long ago'), 'invalid year', 3],
+    ['an invalid URL', paper.replace('https://', ''), 'HTTP', 4],
+  ])('rejects %s', (_, text, problem, line) => {
     expect(() => loadFixture(loadReadingList, 'reading.md', text)).toThrow(
-      contentError(reason, `reading.md:${line}`),
+      contentError(problem, `reading.md:${line}`),
     )
   })
 })
@@ -199,12 +199,12 @@ Talkers.
   })
 
   it.each([
-    ['an empty description', text.replace('Words.', ''), 'empty', 1],
-    ['an unknown task', text.replace('1.2', '7.7'), 'unknown-task', 2],
-    ['a missing source', text.replace(`- ${link}`, ''), 'empty', 8],
-  ])('rejects %s', (_, invalid, reason, line) => {
+    ['an empty description', text.replace('Words.', ''), 'no description', 1],
+    ['an unknown task', text.replace('1.2', '7.7'), 'unknown task', 2],
+    ['a missing source', text.replace(`- ${link}`, ''), 'is empty', 8],
+  ])('rejects %s', (_, invalid, problem, line) => {
     expect(() => loadFixture(loadPrerequisites, 'prerequisites.md', invalid)).toThrow(
-      contentError(reason, `prerequisites.md:${line}`),
+      contentError(problem, `prerequisites.md:${line}`),
     )
   })
 })
@@ -222,11 +222,11 @@ describe('loadKeyMistakes', () => {
   })
 
   it.each([
-    ['an example program', text, repair, 'no-program'],
-    ['a repair', text, example, 'no-program'],
-    ['an explanation', text.replace('It costs.', ''), program, 'empty'],
-  ])('rejects a mistake without %s', (_, invalid, files, reason) => {
+    ['an example program', text, repair, 'no mistakes/'],
+    ['a repair', text, example, 'no repairs/'],
+    ['an explanation', text.replace('It costs.', ''), program, 'explain why'],
+  ])('rejects a mistake without %s', (_, invalid, files, problem) => {
     const load = () => loadFixture(loadKeyMistakes, 'mistakes.md', invalid, files)
-    expect(load).toThrow(contentError(reason, 'mistakes.md:1'))
+    expect(load).toThrow(contentError(problem, 'mistakes.md:1'))
   })
 })

@@ -2,12 +2,14 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
+import { ContentError } from '../../../lib/course/track/content-error.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { requireTask } from '../../../lib/course/track/resolve-task.ts'
 
-/** Matches a ContentError by its reason and a regex for the end of its location. */
-export function contentError(reason: string, location: string) {
-  return expect.objectContaining({ reason, location: expect.stringMatching(`${location}$`) })
+/** Matches a ContentError by regexes for a part of its problem, and for the end of its location. */
+export function contentError(problem: string, location: string) {
+  const message = new RegExp(`${location}: .*${problem}`)
+  return expect.toSatisfy((error) => error instanceof ContentError && message.test(error.message))
 }
 
 /** The folder is deleted when the test finishes. */

@@ -75,52 +75,52 @@ describe('an optional task', () => {
   })
 
   it.each([
-    ['be a dependency of a required task', '1-rumors/1-first-word', ['0.1'], 'invalid-dependency'],
-    ['share a slug with a required task', '2-trees/2-stretch', [], 'duplicate'],
-    ['be task 0 of a required subtrack', '2-trees/0-seed', [], 'misnumbered'],
-  ])("can't %s", (_, folder, builds, reason) => {
+    ['be a dependency of a required task', '1-rumors/1-first-word', ['0.1'], 'earlier, required task'],
+    ['share a slug with a required task', '2-trees/2-stretch', [], 'already uses the slug'],
+    ['be task 0 of a required subtrack', '2-trees/0-seed', [], 'consecutive'],
+  ])("can't %s", (_, folder, builds, problem) => {
     const root = createTempFolder({
       ...exercises,
       ...warmUp,
       ...buildTaskFiles(folder, { builds }),
     })
-    expect(() => loadTrack(root)).toThrow(expect.objectContaining({ reason }))
+    expect(() => loadTrack(root)).toThrow(contentError(problem, ''))
   })
 })
 
 describe('loadTrack rejects', () => {
   it.each([
-    ['a missing heading', 'Say it.\n', 'invalid-heading'],
-    ["another task's number", '# 1.2 T\n\nText.\n', 'invalid-heading'],
-    ['a missing title', '# 1.1 \n\nText.\n', 'invalid-heading'],
-    ['an empty body', '# 1.1 T\n', 'empty'],
-  ])('%s', (_, text, reason) => {
+    ['a missing heading', 'Say it.\n', '<title>'],
+    ["another task's number", '# 1.2 T\n\nText.\n', '<title>'],
+    ['a missing title', '# 1.1 \n\nText.\n', '<title>'],
+    ['an empty body', '# 1.1 T\n', 'no text'],
+  ])('%s', (_, text, problem) => {
     const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/README.md': text })
-    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.README.md'))
+    expect(() => loadTrack(root)).toThrow(contentError(problem, '1-first-word.README.md'))
   })
 
   it.each([
-    ['an unknown level', '{"level": "hard"}', 'invalid-level'],
-    ['a dependency on a later task', '{"level": "beginner", "builds": ["2.1"]}', 'invalid-dependency'],
-    ['a task that depends on itself', '{"level": "beginner", "builds": ["1.1"]}', 'invalid-dependency'],
-    ['a misspelled field', '{"level": "beginner", "bulids": []}', 'unknown-field'],
-    ['a string in place of an array', '{"level": "beginner", "limits": "nodes"}', 'invalid-field'],
+    ['an unknown level', '{"level": "hard"}', '"level" must'],
+    ['a dependency on a later task', '{"level": "beginner", "builds": ["2.1"]}', 'earlier, required task'],
+    ['a task that depends on itself', '{"level": "beginner", "builds": ["1.1"]}', 'earlier, required task'],
+    ['a misspelled field', '{"level": "beginner", "bulids": []}', 'unknown field'],
+    ['a string in place of an array', '{"level": "beginner", "limits": "nodes"}', 'arrays of strings'],
     [
       'a starting point that is not in "builds"',
       '{"level": "beginner", "startsFrom": "0.1"}',
-      'invalid-field',
+      '"startsFrom" must',
     ],
-    ['an unknown limit', '{"level": "beginner", "limits": ["ndoes"]}', 'invalid-field'],
-    ['a field without a value', '{"level"}', 'invalid-json'],
-  ])('%s', (_, text, reason) => {
+    ['an unknown limit', '{"level": "beginner", "limits": ["ndoes"]}', 'expected a limit'],
+    ['a field without a value', '{"level"}', 'SyntaxError'],
+  ])('%s', (_, text, problem) => {
     const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/grader/task.json': text })
-    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.grader.task.json'))
+    expect(() => loadTrack(root)).toThrow(contentError(problem, '1-first-word.grader.task.json'))
   })
 
   it.each([
-    ['a duplicate number', '1-rumors/2-b', contentError('misnumbered', '2-(b|second-hand)')],
-    ['a numbering gap', '2-trees/3-b', contentError('misnumbered', '3-b')],
-    ['a duplicate slug', '2-trees/2-first-word', contentError('duplicate', '2-first-word')],
+    ['a duplicate number', '1-rumors/2-b', contentError('consecutive', '2-(b|second-hand)')],
+    ['a numbering gap', '2-trees/3-b', contentError('consecutive', '3-b')],
+    ['a duplicate slug', '2-trees/2-first-word', contentError('already uses the slug', '2-first-word')],
   ])('%s', (_, folder, error) => {
     const root = createTempFolder({ ...exercises, ...buildTaskFiles(folder) })
     expect(() => loadTrack(root)).toThrow(error)
@@ -133,6 +133,6 @@ describe('loadTrack rejects', () => {
 
   it('a track without tasks', () => {
     const root = createTempFolder({ 'exercises/study/concepts.md': '' })
-    expect(() => loadTrack(root)).toThrow(contentError('no-tasks', 'exercises'))
+    expect(() => loadTrack(root)).toThrow(contentError('no tasks', 'exercises'))
   })
 })

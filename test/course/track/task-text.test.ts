@@ -28,15 +28,15 @@ describe('readTaskHints', () => {
   })
 
   it.each([
-    ['a missing heading', 'Text.\n', 'invalid-heading'],
-    ['an empty file', '', 'invalid-heading'],
-    ['a topic without steps', '## Reads\n\nText.\n', 'invalid-heading'],
-    ['steps out of order', '## Reads\n### Code\nText.\n### Nudge\nText.\n', 'invalid-heading'],
-    ['a title in place of check IDs', '## Reads: Where to look\n### Nudge\nText.\n', 'invalid-heading'],
-    ['an empty hint', '## Reads\n### Nudge\n### Code\nText.\n', 'empty'],
-  ])('rejects %s', (_, text, reason) => {
+    ['a missing heading', 'Text.\n', '<topic>'],
+    ['an empty file', '', '<topic>'],
+    ['a topic without steps', '## Reads\n\nText.\n', '### Nudge'],
+    ['steps out of order', '## Reads\n### Code\nText.\n### Nudge\nText.\n', '### Nudge'],
+    ['a title in place of check IDs', '## Reads: Where to look\n### Nudge\nText.\n', '<topic>'],
+    ['an empty hint', '## Reads\n### Nudge\n### Code\nText.\n', 'is empty'],
+  ])('rejects %s', (_, text, problem) => {
     const task = loadFixtureTask('1.1', { 'exercises/1-rumors/1-first-word/hints.md': text })
-    expect(() => readTaskHints(task)).toThrow(contentError(reason, 'hints.md'))
+    expect(() => readTaskHints(task)).toThrow(contentError(problem, 'hints.md'))
   })
 
   it('names the file if it is missing', () => {
