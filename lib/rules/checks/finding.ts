@@ -32,7 +32,7 @@ export type Violation = {
   isUndecided?: boolean | undefined
   /** The wrong field, if the check rejects a reply that has several. `failRequest` quotes it in full. */
   replyField?: string | undefined
-  /** The required result or limit, and the observed one, for checks that compare the two. */
+  /** The required result or limit, and the observed one. A report has them only for a traffic rule, if both are numbers. */
   expected?: Json | Body | undefined
   actual?: Json | Body | undefined
   /** What led to the failure, in time order. */

@@ -18,8 +18,6 @@ export function checkNeighborsOnly({ trace, index }: Run): Finding {
       message:
         `${src} sent ${formatType(body.type)} to ${receiver}, which isn't its neighbor. ` +
         `The topology gives ${src} ${allowed}.`,
-      expected: neighbors,
-      actual: dest,
       steps: [step.sent(sent)],
     })
   }

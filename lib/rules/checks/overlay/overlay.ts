@@ -59,7 +59,6 @@ export function checkAcyclic(run: Run): Finding {
         message:
           `The link ${node}–${other} closes a cycle with ${path.join('–')}. ` +
           'A tree has only one path between any two nodes, so no value arrives twice.',
-        actual: path,
         steps: [describeReport(run, node, other), ...path.slice(1, 5).map((id) => describeReport(run, id))],
       })
     }
@@ -80,7 +79,6 @@ export function checkConnected(run: Run): Finding {
     reason: 'disconnected',
     nodes: unreachable,
     message: `The tree should connect all ${nodes.length} nodes, but it has no path from ${first} to ${formatList(unreachable)}.`,
-    actual: unreachable,
     steps: [first, unreachable[0] as string].map((id) => describeReport(run, id)),
   })
 }

@@ -47,8 +47,6 @@ export function checkNeighborLists(run: Run): Finding {
           `${node}'s tree neighbors changed from ${formatValue(first.neighbors)} to ${formatValue(neighbors)}. ` +
           'The tree should stay fixed.',
         at,
-        expected: first.neighbors,
-        actual: neighbors,
         steps: [describeTreeInfo(first.info), describeTreeInfo(info)],
       })
     }

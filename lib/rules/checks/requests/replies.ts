@@ -24,7 +24,7 @@ type ReplySchema = {
   isStrict?: boolean
 }
 
-type SchemaError = { reason: string; detail: string; actual: Json | undefined }
+type SchemaError = { reason: string; detail: string }
 
 const timeoutErrorCode = 0
 
@@ -108,7 +108,6 @@ function checkReply(run: Run, operation: Operation, schema: ReplySchema): Findin
       reason: 'error-reply',
       message: `Expected "${schema.type}", but ${node} replied to "${request.type}" with ${describeError(body)}`,
       at,
-      actual: body,
       steps: [step.requested(operation), waits && describeWaitChain(waits, at), step.replied(operation)],
     })
   }
@@ -117,18 +116,13 @@ function checkReply(run: Run, operation: Operation, schema: ReplySchema): Findin
   return failRequest(operation, {
     reason: error.reason,
     message: `${node}'s reply to "${request.type}" ${error.detail}.`,
-    actual: error.actual,
     skipsLaterChecks: afterMalformedReply,
   })
 }
 
 function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined {
   if (body.type !== schema.type)
-    return {
-      reason: 'wrong-reply-type',
-      detail: `has type "${body.type}" instead of "${schema.type}"`,
-      actual: body.type,
-    }
+    return { reason: 'wrong-reply-type', detail: `has type "${body.type}" instead of "${schema.type}"` }
   const error = findMissingFields(body, Object.keys(schema.fields)) ?? findExtraFields(body, schema)
   if (error !== undefined) return error
   for (const [field, itemFields] of Object.entries(schema.items ?? {})) {
@@ -136,7 +130,6 @@ function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined 
     const reject = (reason: string, actual: Json | undefined, detail: string) => ({
       reason,
       detail: `should have an array of objects with ${formatFields(itemFields)} in "${field}", but ${formatValue(actual)} ${detail}`,
-      actual,
     })
     if (!Array.isArray(items)) return reject('not-an-array', items, "isn't an array")
     for (const item of items) {
@@ -151,7 +144,7 @@ function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined 
 function findMissingFields(object: object, documented: string[]): SchemaError | undefined {
   const missing = documented.filter((field) => isRequired(field) && !Object.hasOwn(object, field))
   if (missing.length === 0) return undefined
-  return { reason: 'missing-field', detail: `is missing the ${formatFields(missing)}`, actual: missing }
+  return { reason: 'missing-field', detail: `is missing the ${formatFields(missing)}` }
 }
 
 function findExtraFields(body: Body, { fields, isStrict }: ReplySchema): SchemaError | undefined {
@@ -161,7 +154,6 @@ function findExtraFields(body: Body, { fields, isStrict }: ReplySchema): SchemaE
   return {
     reason: 'extra-field',
     detail: `has the extra ${formatFields(extra)}, which Maelstrom would reject`,
-    actual: extra,
   }
 }
 

@@ -44,16 +44,13 @@ export function checkScript({ index, trace }: Run, requests: ScriptedRequest[]):
         at,
       })
     }
-    const actual = withoutIds(reply.body)
-    const mismatch = findMismatch(expect, actual)
+    const mismatch = findMismatch(expect, withoutIds(reply.body))
     if (mismatch === undefined) continue
     const focus = mismatch.field === undefined ? undefined : { field: mismatch.field }
     return fail({
       reason: mismatch.reason,
       message: `${node}'s reply to "${request.type}" is wrong: ${mismatch.detail}.`,
       at,
-      expected: typeof expect === 'function' ? undefined : expect,
-      actual,
       steps: [...context, describeExchange(operation, (body) => formatExcerpt(body, focus))],
     })
   }

@@ -39,7 +39,6 @@ export function checkSetModel(run: Run, spec: SetSpec): Finding {
         : `${node} shouldn't have had ${label}, because it was removed or no add had reached ${node}.`,
     at: event.at,
     value: element.value,
-    expected,
     steps: [...describeUpdates(element, event.id), ...describeSetDeviation(run, element, deviation)],
   })
 }

@@ -31,8 +31,6 @@ export function checkSettledReads(
       `${wrong.node} returned ${result}.`,
     key,
     isUndecided: impossible === undefined || undefined,
-    expected: winner.value,
-    actual,
     steps: [describeWrite(winner), right && step.replied(right)],
   })
 }

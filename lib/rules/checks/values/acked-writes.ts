@@ -42,7 +42,6 @@ export function checkAckedWritesVisible(run: Run, workload: SetWorkload): Findin
       "A value must be readable once it's acknowledged.",
     at: invokedAt,
     value,
-    actual: visibleValues,
     steps: [
       step.requested(operation, value),
       step.replied(operation, value),

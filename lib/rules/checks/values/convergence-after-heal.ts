@@ -53,7 +53,6 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
     at: deadline,
     value,
     nodes,
-    actual: { nodes, affectedValues: overdue.length },
     steps: isMissing
       ? explainMissingValue(run, value, missing, write, deadline)
       : explainLateValue(run, write, late, deadline),

@@ -114,7 +114,6 @@ function checkPart(run: Run, workload: SetWorkload, withinMs: number, part: RunP
     at: deadline,
     value,
     nodes,
-    actual: { nodes, affectedValues: overdue.length },
     steps: explainOverdueValue(run, first),
   })
 }

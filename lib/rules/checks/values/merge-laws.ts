@@ -57,8 +57,6 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
     reason: `not-${law}`,
     message: isSameSequence ? detail : `${detail} Merging must be ${law}: ${lawDescriptions[law]}.`,
     value,
-    expected: first.visibleValues,
-    actual: second.visibleValues,
     steps: (isSameReplica ? [second] : [first, second]).flatMap(({ node, steps }) =>
       steps.map(({ ack, description, visibleValues }) => {
         const applied = step.event(

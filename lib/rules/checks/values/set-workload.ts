@@ -86,7 +86,6 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
     at: run.endsAt,
     value,
     nodes: missing,
-    actual: { nodes: missing, affectedValues: lost.length },
     steps: explainMissingValue(run, value, missing, write),
   })
 }

@@ -254,5 +254,5 @@ it("requires a crashed origin's value only if it reached a surviving node", () =
     return applyRule(repairsLosses, simulateProgram(program, plan))
   }
   expect(checkRepair([])).toEqual({ kind: 'holds' })
-  expect(checkRepair(['n2'])).toMatchObject({ kind: 'fails', actual: { nodes: ['n3'] } })
+  expect(checkRepair(['n2'])).toMatchObject({ kind: 'fails', nodes: ['n3'] })
 })

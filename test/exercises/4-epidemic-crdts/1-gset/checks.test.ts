@@ -34,7 +34,7 @@ describe('merges', () => {
     const gossiped = simulate({ gossips: (_, added) => added })
     expect(checkNoLostValues(gossiped, workload)).toMatchObject({
       reason: 'value-missing',
-      actual: { nodes: ['n2'] },
+      nodes: ['n2'],
     })
     expect(checkNoLostValues(simulate({ gossips: (stored) => stored }), workload)).toEqual({ kind: 'holds' })
   })
@@ -45,7 +45,7 @@ describe('merges', () => {
       reason: 'acked-write-not-visible',
       at: 20,
       value: 'y',
-      actual: ['x'],
+      steps: [{}, {}, { text: 'n1 had ["x"].' }],
     })
   })
 })

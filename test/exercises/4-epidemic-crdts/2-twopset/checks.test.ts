@@ -231,7 +231,7 @@ describe('the 2P-Set model', () => {
     expect(finding).toMatchObject({
       reason: 'differs-from-model',
       value: 1,
-      expected: 'absent',
+      message: expect.stringContaining("shouldn't have had"),
       steps: [{ at: 0 }, { at: 20 }, { at: 30 }, { kind: 'deliver', at: 30, isCause: true }],
     })
   })
@@ -240,7 +240,7 @@ describe('the 2P-Set model', () => {
     expect(checkSetModel(simulate(), twoPhaseSet).kind).toBe('holds')
     expect(checkSetModel(simulate({ hardDelete: 'always' }), twoPhaseSet)).toMatchObject({
       value: 6000,
-      expected: 'absent',
+      message: expect.stringContaining("shouldn't have had"),
     })
   })
 })

@@ -24,13 +24,15 @@ describe('checkNeighborsOnly', () => {
     expect(check(sendOnceProgram, line)).toMatchObject({
       reason: 'not-a-neighbor',
       at: 100,
-      expected: ['n2'],
+      message: expect.stringContaining('gives n1 only n2.'),
       steps: [{ link: { from: 'n1', to: 'n3' } }],
     })
   })
 
   it('fails when the sender has no neighbors', () => {
-    expect(check(sendOnceProgram, { n1: [], n2: [] })).toMatchObject({ expected: [], actual: 'n2' })
+    expect(check(sendOnceProgram, { n1: [], n2: [] })).toMatchObject({
+      message: expect.stringMatching(/to n2, .* gives n1 no neighbors/),
+    })
   })
 })
 

@@ -67,7 +67,7 @@ describe('the overlay checks', () => {
     const triangle = reportNeighbors({ n1: [['n2', 'n3']], n2: [['n1', 'n3']], n3: [['n1', 'n2']] })
     expect(checkAcyclic(queryTree(triangle, 3))).toMatchObject({
       reason: 'cycle',
-      actual: ['n2', 'n1', 'n3'],
+      nodes: ['n2', 'n1', 'n3'],
     })
   })
 
@@ -75,7 +75,7 @@ describe('the overlay checks', () => {
     const twoPairs = reportNeighbors({ n1: [['n2']], n2: [['n1']], n3: [['n4']], n4: [['n3']] })
     expect(checkConnected(queryTree(twoPairs, 4))).toMatchObject({
       reason: 'disconnected',
-      actual: ['n3', 'n4'],
+      nodes: ['n3', 'n4'],
     })
   })
 
@@ -113,7 +113,11 @@ describe('the overlay checks', () => {
   })
 
   it.each([
-    ['reject a tree that changes', ['n2'], { reason: 'tree-changed', actual: ['n2', 'n3'] }],
+    [
+      'reject a tree that changes',
+      ['n2'],
+      { reason: 'tree-changed', message: expect.stringContaining('to ["n2","n3"]') },
+    ],
     ['allow the same neighbors in a different order', ['n3', 'n2'], { kind: 'holds' }],
   ])('%s', (_, firstReply, finding) => {
     const run = queryTree(reportNeighbors({ n1: [firstReply, ['n2', 'n3']] }), 3, ['n1', 'n1'])

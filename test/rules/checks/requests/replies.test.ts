@@ -110,33 +110,36 @@ describe('checkReplies fails', () => {
     const busy = handleReads((node) => {
       throw node.error(11, 'busy')
     })
-    expect(check(busy)).toMatchObject({ reason: 'error-reply', actual: { code: 11, text: 'busy' } })
+    expect(check(busy)).toMatchObject({
+      reason: 'error-reply',
+      message: expect.stringContaining('error 11: busy.'),
+    })
   })
 
   it.each([
-    [{ type: 'list' }, 'wrong-reply-type', 'list'],
-    [{ type: 'read_ok' }, 'missing-field', ['messages']],
-    [{ type: 'read_ok', messages: [], count: 0 }, 'extra-field', ['count']],
-    [{ type: 'read_ok', messages: [], count: 0, since: 1 }, 'extra-field', ['count', 'since']],
-  ])('when the reply is %j', (body, reason, actual) => {
+    [{ type: 'list' }, 'wrong-reply-type', 'type "list"'],
+    [{ type: 'read_ok' }, 'missing-field', 'field "messages".'],
+    [{ type: 'read_ok', messages: [], count: 0 }, 'extra-field', 'field "count",'],
+    [{ type: 'read_ok', messages: [], count: 0, since: 1 }, 'extra-field', 'fields "count" and "since",'],
+  ])('when the reply is %j', (body, reason, detail) => {
     expect(check(handleReads(() => body))).toMatchObject({
       reason,
-      actual,
+      message: expect.stringContaining(detail),
       skipsLaterChecks: afterMalformedReply,
     })
   })
 
   it.each([
-    [3, 'not-an-array', 3],
-    [[3], 'not-an-object', 3],
-    [[{ id: 1 }, {}], 'missing-field', {}],
-  ])('when a field that should hold records is %j', (messages, reason, actual) => {
+    [3, 'not-an-array', "but 3 isn't an array"],
+    [[3], 'not-an-object', "but 3 isn't an object"],
+    [[{ id: 1 }, {}], 'missing-field', 'but {} is missing'],
+  ])('when a field that should hold records is %j', (messages, reason, detail) => {
     const main = handleReads(() => ({ type: 'read_ok', messages }))
     const records: ReplySchemas = {
       read: { type: 'read_ok', fields: { messages: 'values' }, items: { messages: ['id'] } },
     }
     const run = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
-    expect(checkReplies(run, records)).toMatchObject({ reason, actual })
+    expect(checkReplies(run, records)).toMatchObject({ reason, message: expect.stringContaining(detail) })
   })
 
   it('without marking a missing reply or an error as malformed', () => {

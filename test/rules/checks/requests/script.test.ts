@@ -32,9 +32,8 @@ describe('checkScript fails', () => {
     expect(check([writeOne, expectRead(2), expectRead(3)])).toMatchObject({
       reason: 'missing-item',
       at: 0,
-      expected: { messages: [2] },
-      actual: { messages: [1] },
-      steps: [{ node: 'n1' }, { node: 'n1' }],
+      message: expect.stringContaining('"messages" is missing 2.'),
+      steps: [{ node: 'n1' }, { node: 'n1', text: expect.stringContaining('"messages":[1]') }],
     })
   })
 
@@ -48,7 +47,10 @@ describe('checkScript fails', () => {
       expect: { type: 'count_ok', sent: 2, peers: 2 },
     }
     const main = (node: Node) => node.on('count', () => reply)
-    expect(check([step], main)).toMatchObject({ reason, actual: reply })
+    expect(check([step], main)).toMatchObject({
+      reason,
+      steps: [{ text: expect.stringContaining(JSON.stringify(reply)) }],
+    })
   })
 
   it('when an array has an extra item', () => {

@@ -69,7 +69,8 @@ describe('checkAckedValuesAfterHeal fails', () => {
     expect(check(main, { operations })).toMatchObject({
       reason: 'value-missing',
       value: 2,
-      actual: { nodes: ['n1'], affectedValues: 2 },
+      nodes: ['n1'],
+      message: expect.not.stringContaining('other value'),
     })
   })
 })

@@ -41,7 +41,8 @@ describe('checkConvergenceDeadline', () => {
       reason: 'not-converged-after-write',
       at: 1600,
       value: 42,
-      actual: { nodes: ['n2'], affectedValues: 2 },
+      nodes: ['n2'],
+      message: expect.stringContaining('1 other value had'),
       steps: [{ at: 100 }, { kind: 'missing', node: 'n1' }, { kind: 'deliver', node: 'n2', at: 1710 }],
     })
   })
@@ -93,7 +94,7 @@ describe('checkConvergenceDeadline', () => {
         reason: 'not-converged-after-restart',
         at: 5000,
         value: 100,
-        actual: { affectedValues: 1 },
+        message: expect.not.stringContaining('other value'),
       })
     })
 

@@ -66,7 +66,8 @@ describe('a violation', () => {
   it('of commutativity includes both states and their updates', () => {
     const updates = [['x', 'y'], ['z']]
     const finding = expectFailure(checkHistories(keepLastUpdate, [updates, updates.toReversed()]))
-    expect(finding).toMatchObject({ reason: 'not-commutative', at: 20, expected: ['z'], actual: ['x', 'y'] })
+    expect(finding).toMatchObject({ reason: 'not-commutative', at: 20 })
+    expect(finding.message).toContain('n1 has ["z"] but n2 has ["x","y"]')
     expect(finding.steps.map(({ node }) => node)).toEqual(['n1', 'n2', 'n1', 'n2'])
   })
 

@@ -39,7 +39,7 @@ describe('checkNoLostValues fails', () => {
 
   it('with every node that lacks the value', () => {
     const finding = check(storeOnlyProgram, { nodes: ['n1', 'n2', 'n3'] })
-    expect(finding).toMatchObject({ actual: { nodes: ['n2', 'n3'] } })
+    expect(finding).toMatchObject({ nodes: ['n2', 'n3'] })
   })
 
   it('when the only node omits the value from reads', () => {
@@ -47,7 +47,7 @@ describe('checkNoLostValues fails', () => {
       storeOnlyProgram(node)
       node.on('read', () => ({ type: 'read_ok', messages: [] }))
     }
-    expect(check(main, { nodes: ['n1'] })).toMatchObject({ actual: { nodes: ['n1'] } })
+    expect(check(main, { nodes: ['n1'] })).toMatchObject({ nodes: ['n1'] })
   })
 
   it.each([
@@ -68,7 +68,7 @@ describe('checkNoLostValues fails', () => {
     const operations = [broadcast(100, 'n1', 'a'), broadcast(200, 'n2', 'b'), broadcast(300, 'n1', 'c')]
     expect(check(storeOnlyProgram, { operations })).toMatchObject({
       value: 'a',
-      actual: { affectedValues: 3 },
+      message: expect.stringContaining('2 other values had'),
     })
   })
 })
