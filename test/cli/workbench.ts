@@ -106,8 +106,7 @@ export function createTempDir(files: { [path: string]: string } = {}): string {
 
 export async function createDirWithWorkspace(files: { [path: string]: string } = {}): Promise<string> {
   const folder = createTempDir(files)
-  const types = path.join(repository, 'dist', 'types', 'gossip-workbench.d.ts')
-  createWorkspace(path.join(folder, 'gossip-workspace'), track, { types })
+  createWorkspace(path.join(folder, 'gossip-workspace'), track)
   return folder
 }
 

@@ -1,14 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
+import { getDeclarationsPath } from '../../lib/course/track/root.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { listNameSlips } from '../../lib/submission/compiler/name-slips.ts'
-import {
-  type CompilerError,
-  findCompiler,
-  getDeclarationsPath,
-  runCompiler,
-} from '../../lib/submission/compiler/run-compiler.ts'
+import { type CompilerError, findCompiler, runCompiler } from '../../lib/submission/compiler/run-compiler.ts'
 import { readSources } from '../architecture/sources.ts'
 import { createTempDir } from '../cli/workbench.ts'
 import { programsFolder, readProgram } from '../support/program-files.ts'

@@ -1,8 +1,6 @@
 // Lessons and hints are written for the TypeScript node API and stubs. For a Go learner, this adds the entries of
 // exercises/go-api.md that a text needs.
-import { join } from 'node:path'
-import { readCourseFile } from '../installation/build-guard.ts'
-import { findPackageRoot } from './root.ts'
+import { readExerciseFile } from './root.ts'
 import type { Task } from './task.ts'
 
 /** A list item that starts with the names that it explains, as in "- `Map`, `Object`: a `map`." */
@@ -44,5 +42,5 @@ function addNotes(markdown: string, taskNumber: string | undefined): string {
 }
 
 function readPage(): string {
-  return readCourseFile(join(findPackageRoot(), 'exercises', 'go-api.md')).replaceAll('\r\n', '\n')
+  return readExerciseFile('go-api.md').replaceAll('\r\n', '\n')
 }

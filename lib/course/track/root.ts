@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { readCourseFile } from '../installation/build-guard.ts'
 
 /** Searches upward for our package.json, because this code runs at different depths in `lib/` and `dist/`. */
 export function findPackageRoot(from: string = import.meta.url): string {
@@ -8,6 +9,13 @@ export function findPackageRoot(from: string = import.meta.url): string {
     if (isPackageRoot(folder)) return folder
     if (folder === dirname(folder)) throw new Error(`No ${packageName} package.json found above ${from}.`)
   }
+}
+
+/** The learner API's .d.ts file. */
+export const getDeclarationsPath = () => join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts')
+
+export function readExerciseFile(file: string): string {
+  return readCourseFile(join(findPackageRoot(), 'exercises', file))
 }
 
 const packageName = 'gossip-workbench'

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
 import type { Language } from './languages.ts'
 import { allTasks, loadTrack } from './load.ts'
-import { findPackageRoot } from './root.ts'
+import { readExerciseFile } from './root.ts'
 import type { Task } from './task.ts'
 
 /** `npm run stubs` generates each stub.go from the task's messages. */
@@ -41,10 +41,6 @@ const allStubs: { [language in Language]?: Set<string> } = {}
 export function readHistory({ number }: Task, language: Language): string[] {
   histories[language] ??= JSON.parse(readExerciseFile(historyFiles[language]))
   return histories[language]?.[number] ?? []
-}
-
-export function readExerciseFile(file: string): string {
-  return readCourseFile(join(findPackageRoot(), 'exercises', file))
 }
 
 /** Only has to be right about stubs. */

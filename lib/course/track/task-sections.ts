@@ -1,10 +1,8 @@
-import { join } from 'node:path'
-import { readCourseFile } from '../installation/build-guard.ts'
 import { adaptGoalToGo, readGoReference } from './go-notes.ts'
 import type { Language } from './languages.ts'
 import { writeLimitsSection } from './limits.ts'
 import { type Prediction, splitIdea } from './prediction.ts'
-import { findPackageRoot } from './root.ts'
+import { readExerciseFile } from './root.ts'
 import type { Task } from './task.ts'
 import { readTaskText } from './task-text.ts'
 
@@ -31,7 +29,7 @@ export function readTaskSections(task: Task, language: Language = 'ts'): TaskSec
   const sections = readTaskText(task).split(/^(?=## )/m)
   const indexOf = (heading: string) => sections.findIndex((section) => section.startsWith(`## ${heading}\n`))
   const read = (heading: string) => (sections[indexOf(heading)] ?? '').replace(/^.*\n+/, '').trimEnd()
-  const protocol = readCourseFile(join(findPackageRoot(), 'exercises', 'protocol.md'))
+  const protocol = readExerciseFile('protocol.md')
   const rules = `${read('Details')}\n\n${protocol}`
   const checks = [...rules.matchAll(checkSection)].flatMap(parseCheckSection)
   const [first = ''] = sections

@@ -1,10 +1,9 @@
 import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { readCourseFile } from '../installation/build-guard.ts'
 import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
 import { allTasks, type Track } from '../track/load.ts'
-import { findPackageRoot } from '../track/root.ts'
+import { getDeclarationsPath, readExerciseFile } from '../track/root.ts'
 import { isOutdatedStub, readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { findProgramFile } from './current-program.ts'
@@ -16,14 +15,11 @@ import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
 import { markerPath, statePath, taskFilePath, type Workspace, workspaceFormat } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/** `types` is the path of the learner API's .d.ts file, which is copied into the workspace. */
-export type WorkspaceSource = { types: string }
-
 /** Creates `folder` if needed and adds a stub for every task. Existing files are preserved. */
-export function createWorkspace(folder: string, track: Track, source: WorkspaceSource): Workspace {
+export function createWorkspace(folder: string, track: Track): Workspace {
   const workspace = { folder: resolve(folder) }
   withDiskErrors(workspace.folder, () => ensureFolder(statePath(workspace)))
-  ensureWorkspace(workspace, track, source)
+  ensureWorkspace(workspace, track)
   return workspace
 }
 
@@ -31,9 +27,9 @@ export function createWorkspace(folder: string, track: Track, source: WorkspaceS
  * Updates the type declarations and adds missing files, such as stubs for new tasks. Never overwrites the learner's
  * files. Returns the added paths.
  */
-export function ensureWorkspace(workspace: Workspace, track: Track, { types }: WorkspaceSource): string[] {
+export function ensureWorkspace(workspace: Workspace, track: Track): string[] {
   if (!workspace.isShared) markWorkspace(workspace)
-  refreshTypes(workspace, types)
+  refreshTypes(workspace)
   return addMissingFiles(workspace, listFiles(workspace, track))
 }
 
@@ -116,15 +112,15 @@ function markWorkspace(workspace: Workspace): void {
   ignoreDiskError(() => writeFileSync(markerPath(workspace), text, { flag: 'wx' }))
 }
 
-function refreshTypes(workspace: Workspace, source: string): void {
-  writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(source, 'utf8'))
+function refreshTypes(workspace: Workspace): void {
+  writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(getDeclarationsPath(), 'utf8'))
   writeDeclarations(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
   // Every stub points to its language's page.
   for (const page of [
     'node-api.md',
     ...(existsSync(join(workspace.folder, goModuleFolder)) ? ['go-api.md'] : []),
   ])
-    writeDeclarations(workspace, page, readCourseFile(join(findPackageRoot(), 'exercises', page)))
+    writeDeclarations(workspace, page, readExerciseFile(page))
 }
 
 function writeDeclarations(workspace: Workspace, name: string, text: string): void {
@@ -136,6 +132,5 @@ function writeDeclarations(workspace: Workspace, name: string, text: string): vo
 
 /** Updates the type declarations and their guide. Grading doesn't need them, so a failed write is ignored. */
 export function tryRefreshTypes(workspace: Workspace): void {
-  const source = join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts')
-  ignoreUserError(() => refreshTypes(workspace, source))
+  ignoreUserError(() => refreshTypes(workspace))
 }

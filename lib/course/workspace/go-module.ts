@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import spawn from 'cross-spawn'
 import { UserError } from '../../common/user-error.ts'
 import { goModuleFolder } from '../track/languages.ts'
-import { readExerciseFile } from '../track/stubs.ts'
+import { readExerciseFile } from '../track/root.ts'
 import { listAncestors, resolveLinks } from './paths.ts'
 
 /** Throws a UserError unless this machine can build the Go stubs. */

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
+import { getDeclarationsPath } from '../../course/track/root.ts'
 import type { CompilerFindings } from '../../report/slip.ts'
 import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
-import { getDeclarationsPath, runCompiler } from './run-compiler.ts'
+import { runCompiler } from './run-compiler.ts'
 
 const timeoutMs = 20_000
 

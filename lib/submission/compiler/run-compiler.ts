@@ -4,14 +4,13 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { findPackageRoot } from '../../course/track/root.ts'
+import { findPackageRoot, getDeclarationsPath } from '../../course/track/root.ts'
+import { ignoreDiskError } from '../../course/workspace/disk-error.ts'
 import { getGroupId, killGroupsSync, spawnGroup } from '../../runtime/process/process-group.ts'
 import type { SourceLocation } from '../../runtime/program/source-location.ts'
 
 /** `message` has a further line for each of the compiler's reasons. */
 export type CompilerError = SourceLocation & { code: number; message: string }
-
-export const getDeclarationsPath = () => join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts')
 
 /**
  * The script of the installation's own compiler. It runs outside the sandbox, so we never look beside the program, which
@@ -39,11 +38,8 @@ export async function runCompiler(files: string[], signal: AbortSignal): Promise
   const cleanUp = () => {
     killGroupsSync([group])
     group = undefined
-    try {
-      rmSync(folder, { recursive: true, force: true })
-    } catch {
-      // Windows locks the folder until the compiler has exited.
-    }
+    // Windows locks the folder until the compiler has exited.
+    ignoreDiskError(() => rmSync(folder, { recursive: true, force: true }))
   }
   signal.addEventListener('abort', cleanUp)
   try {

@@ -3,10 +3,11 @@ import { join, relative } from 'node:path'
 import { describe, expect } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
+import { getDeclarationsPath } from '../../../lib/course/track/root.ts'
 import { createWorkspace, ensureWorkspace } from '../../../lib/course/workspace/create.ts'
 import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
 import { addFiles, buildTaskFiles } from '../track/exercises.ts'
-import { declarations, it } from './fixture.ts'
+import { it } from './fixture.ts'
 
 describe('createWorkspace', () => {
   it('creates stubs, a README and editor configuration', ({ workspace }) => {
@@ -29,16 +30,16 @@ describe('createWorkspace', () => {
     ])
   })
 
-  it('throws an internal error if a task has no stub', ({ root, track, firstTask, types }) => {
+  it('throws an internal error if a task has no stub', ({ root, track, firstTask }) => {
     rmSync(join(firstTask.folder, 'stub.ts'))
-    const create = () => createWorkspace(join(root, 'another'), track, { types })
+    const create = () => createWorkspace(join(root, 'another'), track)
     expect(create).toThrow(/1-first-word.stub\.ts/)
     expect(create).not.toThrow(UserError)
   })
 
-  it('preserves existing files', ({ root, track, types }) => {
+  it('preserves existing files', ({ root, track }) => {
     addFiles(root, { 'mine/README.md': 'mine', 'mine/1-rumors/1-first-word.ts': 'mine too' })
-    const workspace = createWorkspace(join(root, 'mine'), track, { types })
+    const workspace = createWorkspace(join(root, 'mine'), track)
     expect(readFileSync(join(workspace.folder, 'README.md'), 'utf8')).toBe('mine')
     expect(readFileSync(join(workspace.folder, '1-rumors/1-first-word.ts'), 'utf8')).toBe('mine too')
     expect(existsSync(join(workspace.folder, 'tsconfig.json'))).toBe(true)
@@ -48,24 +49,24 @@ describe('createWorkspace', () => {
 describe('ensureWorkspace', () => {
   it.for(['tests/example.test.ts', '.vscode/launch.json'])(
     'preserves an edited %s',
-    (file, { workspace, track, types }) => {
+    (file, { workspace, track }) => {
       addFiles(workspace.folder, { [file]: 'mine' })
-      ensureWorkspace(workspace, track, { types })
+      ensureWorkspace(workspace, track)
       expect(readFileSync(join(workspace.folder, file), 'utf8')).toBe('mine')
     },
   )
 
-  it('adds nothing to a complete workspace', ({ workspace, track, types }) => {
-    expect(ensureWorkspace(workspace, track, { types })).toEqual([])
+  it('adds nothing to a complete workspace', ({ workspace, track }) => {
+    expect(ensureWorkspace(workspace, track)).toEqual([])
   })
 
-  it("preserves a learner's file, even an empty one", ({ workspace, track, types, firstTask }) => {
+  it("preserves a learner's file, even an empty one", ({ workspace, track, firstTask }) => {
     writeFileSync(taskFilePath(workspace, firstTask), '')
-    ensureWorkspace(workspace, track, { types })
+    ensureWorkspace(workspace, track)
     expect(readFileSync(taskFilePath(workspace, firstTask), 'utf8')).toBe('')
   })
 
-  it('copies the stubs of new tasks, including optional ones', ({ root, workspace, types }) => {
+  it('copies the stubs of new tasks, including optional ones', ({ root, workspace }) => {
     addFiles(root, {
       'exercises/0-before/README.md': '# 0. Before\n\nText.\n',
       ...buildTaskFiles('0-before/1-stretch', { title: 'Stretch', text: 'Reach.', level: 'beginner' }),
@@ -73,34 +74,34 @@ describe('ensureWorkspace', () => {
       ...buildTaskFiles('2-trees/2-crown', { title: 'Climb Higher', text: 'Up.', level: 'advanced' }),
       'exercises/2-trees/2-crown/stub.ts': 'export default 2\n',
     })
-    const added = ensureWorkspace(workspace, loadTrack(root), { types })
+    const added = ensureWorkspace(workspace, loadTrack(root))
     expect(added).toEqual(
       ['0-before/1-stretch.ts', '2-trees/2-crown.ts'].map((file) => join(workspace.folder, file)),
     )
     expect(readFileSync(String(added[1]), 'utf8')).toBe('export default 2\n')
   })
 
-  it('restores a deleted launch.json', ({ workspace, track, types }) => {
+  it('restores a deleted launch.json', ({ workspace, track }) => {
     rmSync(join(workspace.folder, '.vscode'), { recursive: true })
     const path = join(workspace.folder, '.vscode/launch.json')
-    expect(ensureWorkspace(workspace, track, { types })).toEqual([path])
+    expect(ensureWorkspace(workspace, track)).toEqual([path])
     expect(JSON.parse(readFileSync(path, 'utf8')).configurations).toMatchObject([
       { request: 'attach', port: 9229 },
     ])
   })
 
-  it('restores a deleted stub', ({ workspace, track, types, firstTask }) => {
+  it('restores a deleted stub', ({ workspace, track, firstTask }) => {
     rmSync(taskFilePath(workspace, firstTask))
-    expect(ensureWorkspace(workspace, track, { types })).toEqual([taskFilePath(workspace, firstTask)])
+    expect(ensureWorkspace(workspace, track)).toEqual([taskFilePath(workspace, firstTask)])
   })
 
   it.for(['export interface Node { older: true }\n', ''])(
     'replaces outdated type declarations',
-    (outdated, { workspace, track, types }) => {
+    (outdated, { workspace, track }) => {
       const path = join(workspace.folder, '.workbench/types/gossip-workbench.d.ts')
       writeFileSync(path, outdated)
-      ensureWorkspace(workspace, track, { types })
-      expect(readFileSync(path, 'utf8')).toBe(declarations)
+      ensureWorkspace(workspace, track)
+      expect(readFileSync(path, 'utf8')).toBe(readFileSync(getDeclarationsPath(), 'utf8'))
     },
   )
 })

@@ -18,9 +18,9 @@ import { it } from './fixture.ts'
 const attempt = { task: '1.1', at: '2026-01-01T10:00:00Z', verdict: 'passed', stars: 1, seed: 7 }
 
 describe('file system errors become UserErrors', () => {
-  it.for(['mine', 'mine/.workbench'])('when %s is a file', (file, { root, track, types }) => {
+  it.for(['mine', 'mine/.workbench'])('when %s is a file', (file, { root, track }) => {
     addFiles(root, { [file]: '' })
-    const error = catchUserError(() => createWorkspace(join(root, 'mine'), track, { types }))
+    const error = catchUserError(() => createWorkspace(join(root, 'mine'), track))
     expect(error).toMatchObject({ code: 'not-a-folder', exitCode: 2 })
     expect(error.message).toContain(join(root, 'mine'))
   })
@@ -59,7 +59,7 @@ describe('file system errors become UserErrors', () => {
     expect(catchUserError(() => readRun(workspace, 'a')).code).toBe('not-a-file')
   })
 
-  it.skipIf(isWindows)('when a folder is read-only', ({ root, track, types, workspace, onTestFinished }) => {
+  it.skipIf(isWindows)('when a folder is read-only', ({ root, track, workspace, onTestFinished }) => {
     const locked = join(root, 'locked')
     mkdirSync(locked)
     for (const folder of [locked, statePath(workspace), statePath(workspace, 'tmp')]) {
@@ -68,7 +68,7 @@ describe('file system errors become UserErrors', () => {
       onTestFinished(() => chmodSync(folder, 0o755))
     }
     runUnprivileged(root, () => {
-      const error = catchUserError(() => createWorkspace(join(locked, 'mine'), track, { types }))
+      const error = catchUserError(() => createWorkspace(join(locked, 'mine'), track))
       expect(error).toMatchObject({ code: 'no-permission', exitCode: 3 })
       expect(error.message).toContain(join(locked, 'mine'))
       expect(catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt })).code).toBe(

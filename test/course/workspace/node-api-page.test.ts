@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
+import { getDeclarationsPath } from '../../../lib/course/track/root.ts'
 import { readStub } from '../../../lib/course/track/stubs.ts'
-import { getDeclarationsPath } from '../../../lib/submission/compiler/run-compiler.ts'
 import { readCodeBlock, readDoc } from '../../package/docs.ts'
 import { typeCheck } from './type-check.ts'
 

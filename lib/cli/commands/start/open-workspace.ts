@@ -1,4 +1,4 @@
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
 import type { Track } from '../../../course/track/load.ts'
 import {
@@ -25,17 +25,11 @@ import type { CliContext } from '../../process/context.ts'
 import { describeBlockedMove, describeLinkFailure } from './notices.ts'
 
 /** Finds or creates the workspace, in a place that outlives the installation, and restores any files that it lacks. */
-export function openWorkspace(
-  root: string,
-  track: Track,
-  option: string | undefined,
-  context: CliContext,
-): Workspace {
+export function openWorkspace(track: Track, option: string | undefined, context: CliContext): Workspace {
   const { cwd, notify } = context
-  const source = { types: join(root, 'dist', 'types', 'gossip-workbench.d.ts') }
   const create = (folder: string): Workspace => {
     const hadPrograms = listPrograms(folder, track).length > 0
-    const created = createWorkspace(folder, track, source)
+    const created = createWorkspace(folder, track)
     notify(
       hadPrograms
         ? `Recreated the missing .workbench folder in ${resolveLinks(folder)}. Your programs are unchanged. ` +
@@ -54,7 +48,7 @@ export function openWorkspace(
   const existing = recognizeWorkspace(folder)
   const workspace = existing ?? create(folder)
   if (existing) {
-    for (const file of ensureWorkspace(workspace, track, source))
+    for (const file of ensureWorkspace(workspace, track))
       notify(`Added missing file ${formatPath(file, cwd)}.`)
     const updated = updateStubs(workspace, track)
     if (updated.length > 0) notify(`Updated ${pluralize(updated.length, 'stub')} that you haven't edited.`)

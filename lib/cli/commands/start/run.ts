@@ -23,18 +23,17 @@ import type { StartInvocation } from './command.ts'
 import { openWorkspace } from './open-workspace.ts'
 
 export async function run({ args: [name], options, context }: StartInvocation): Promise<number> {
-  const root = findPackageRoot()
-  const track = loadTrack(root)
+  const track = loadTrack()
   const task = name === undefined ? undefined : requireTask(track, name, context.cwd)
   if (options.lang === 'go') assertGoInstalled()
-  const workspace = openWorkspace(root, track, options.workspace, context)
+  const workspace = openWorkspace(track, options.workspace, context)
   // Without a link, the current folder may have moved away, or may lead to another workspace.
   if (!existsSync(context.cwd) || locateWorkspace(context.cwd)?.folder !== workspace.folder)
     context.cwd = workspace.folder
   for (const link of listBrokenLinks(workspace, track))
     context.notify(`Skipped ${formatPath(link, context.cwd)}: it's a symbolic link whose target is missing.`)
   if (workspace.isShared) context.notify(describeSharedWorkspace(workspace))
-  else await setUpProject(workspace, root, context)
+  else await setUpProject(workspace, context)
   if (options.lang) {
     const chosen = task ?? findUnfinishedTask(track, workspace)
     const file = chooseLanguage(workspace, chosen, options.lang, context.date())
@@ -74,7 +73,8 @@ export async function run({ args: [name], options, context }: StartInvocation): 
  * Sets the workspace up for Git and npm, and links it to this installation.
  * The course works without the link, so a failure is only a notice.
  */
-async function setUpProject(workspace: Workspace, root: string, { cwd, notify }: CliContext): Promise<void> {
+async function setUpProject(workspace: Workspace, { cwd, notify }: CliContext): Promise<void> {
+  const root = findPackageRoot()
   try {
     setUpWorkspace(workspace, root)
     if (inspectLink(workspace, root) === 'broken' && (await declareLink(workspace)))
