@@ -51,7 +51,7 @@ export function isProgramFolder(taskName: string, word: string, cwd: string): bo
   if (!isFolder(resolve(cwd, word))) return false
   const track = loadTrack()
   const task = findTaskByName(track, taskName)
-  if (task === undefined || findTask(track, word, { cwd }).kind === 'found') return false
+  if (task === undefined || findTask(track, word, cwd)) return false
   const part = findPart(track, word, cwd)
   return part.length === 0 || part.includes(task) || resolve(cwd, word) === cwd
 }

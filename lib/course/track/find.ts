@@ -4,20 +4,12 @@ import { getGoFolderName } from './languages.ts'
 import { allTasks, type Track } from './load.ts'
 import type { Task } from './task.ts'
 
-export type TaskLookup =
-  | { kind: 'found'; task: Task }
-  | { kind: 'unknown'; name: string; suggestions: Task[] }
-
 /**
  * Finds a task by number (`1.1`), slug (`basic-broadcast`), folder name (`1-basic-broadcast`), or the path of its
  * workspace file or its folder in `exercises/` or `solutions/`. The path doesn't have to exist.
  */
-export function findTask(track: Track, name: string, { cwd }: { cwd: string }): TaskLookup {
-  const query = name.trim().toLowerCase()
-  const tasks = allTasks(track)
-  const task = findTaskByName(track, name) ?? tasks.find((task) => isPathOf(task, resolve(cwd, name)))
-  if (task !== undefined) return { kind: 'found', task }
-  return { kind: 'unknown', name, suggestions: suggestTasks(tasks, query) }
+export function findTask(track: Track, name: string, cwd: string): Task | undefined {
+  return findTaskByName(track, name) ?? allTasks(track).find((task) => isPathOf(task, resolve(cwd, name)))
 }
 
 /** Matches only a number, slug or folder name. */
@@ -44,7 +36,7 @@ export function isPathOf(task: Task, path: string): boolean {
   return stem === basename(task.folder) && basename(dirname(path)) === basename(dirname(task.folder))
 }
 
-function suggestTasks(tasks: Task[], query: string): Task[] {
-  const stem = basename(query.replaceAll('\\', '/')).replace(/\.[cm]?[jt]s$/i, '')
-  return findClosestMatches(stem, tasks, getNames)
+export function suggestTasks(track: Track, name: string): Task[] {
+  const stem = basename(name.trim().toLowerCase().replaceAll('\\', '/')).replace(/\.[cm]?[jt]s$/i, '')
+  return findClosestMatches(stem, allTasks(track), getNames)
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { didYouMean } from './closest-matches.ts'
-import { findPart, findTask } from './find.ts'
+import { findPart, findTask, suggestTasks } from './find.ts'
 import { loadTrack, type Track } from './load.ts'
 import type { Task } from './task.ts'
 
@@ -19,8 +19,8 @@ export function requireTasks(track: Track, name: string, cwd: string): Task[] {
 
 /** Finds a task by number, slug or path. Throws a UserError with suggestions if none matches. */
 export function requireTask(track: Track, name: string, cwd: string): Task {
-  const lookup = findTask(track, name, { cwd })
-  if (lookup.kind !== 'unknown') return lookup.task
+  const task = findTask(track, name, cwd)
+  if (task !== undefined) return task
   if (findPart(track, name, cwd).length > 0)
     throw new UserError(
       'unknown-task',
@@ -33,7 +33,7 @@ export function requireTask(track: Track, name: string, cwd: string): Task {
     )
   if (/\.(test|spec)\.[cm]?[jt]s$/i.test(name))
     throw new UserError('unknown-task', `${name} is a test, not a task. To run it, use \`npx vitest run\`.`)
-  const suggestions = lookup.suggestions.map(({ number, slug }) => `${number} (${slug})`)
+  const suggestions = suggestTasks(track, name).map(({ number, slug }) => `${number} (${slug})`)
   const problem = `Unknown task "${name}".`
   if (suggestions.length === 0 && /[./\\]/.test(name) && existsSync(resolve(cwd, name)))
     throw new UserError(

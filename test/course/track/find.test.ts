@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { findTask, type TaskLookup } from '../../../lib/course/track/find.ts'
+import { findTask, suggestTasks } from '../../../lib/course/track/find.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 
 const track = loadTrack()
@@ -18,19 +18,19 @@ describe('findTask finds a task', () => {
     ['by an absolute path', '/else/where/1-naive-broadcast/1-basic-broadcast.ts'],
     ['by its exercise folder', join('exercises', '1-naive-broadcast', '1-basic-broadcast/')],
   ])('%s', (_, name) => {
-    expect(find(name)).toMatchObject({ kind: 'found', task: { number: '1.1' } })
+    expect(find(name)).toMatchObject({ number: '1.1' })
   })
 
   it.each([
     ['1-basic-broadcast.ts', '/ws/1-naive-broadcast'],
     ['.', '/repo/solutions/1-naive-broadcast/1-basic-broadcast'],
   ])('by the path %s, relative to %s', (name, cwd) => {
-    expect(findTask(track, name, { cwd })).toMatchObject({ kind: 'found', task: { number: '1.1' } })
+    expect(findTask(track, name, cwd)).toMatchObject({ number: '1.1' })
   })
 })
 
 it.each(['0.1', 'echo', '1-echo', '0-warm-up/1-echo.ts'])('findTask finds the warm-up as %s', (name) => {
-  expect(find(name)).toMatchObject({ kind: 'found', task: { number: '0.1' } })
+  expect(find(name)).toMatchObject({ number: '0.1' })
 })
 
 describe('findTask with an unknown name', () => {
@@ -45,15 +45,14 @@ describe('findTask with an unknown name', () => {
     ['hybrid', ['hybrid-gossip']],
     ['tree', ['tree-topology', 'tree-broadcast', 'tree-failure']],
   ])('suggests close matches for %s', (name, expected) => {
-    const lookup = find(name)
-    if (lookup.kind === 'found') throw new Error('Expected no match')
-    expect(lookup.name).toBe(name)
-    const suggested = lookup.suggestions.map(({ slug }) => slug)
+    expect(find(name)).toBeUndefined()
+    const suggested = suggestTasks(track, name).map(({ slug }) => slug)
     expect(suggested.slice(0, expected.length)).toEqual(expected)
   })
 
   it.each(['quicksort', ''])('suggests nothing for %j', (name) => {
-    expect(find(name)).toEqual({ kind: 'unknown', name, suggestions: [] })
+    expect(find(name)).toBeUndefined()
+    expect(suggestTasks(track, name)).toEqual([])
   })
 
   it.each([
@@ -61,10 +60,10 @@ describe('findTask with an unknown name', () => {
     ['a subtrack folder', '1-naive-broadcast'],
     ['an Object.prototype property', 'constructor'],
   ])('rejects %s', (_, name) => {
-    expect(find(name).kind).toBe('unknown')
+    expect(find(name)).toBeUndefined()
   })
 })
 
-function find(name: string): TaskLookup {
-  return findTask(track, name, { cwd: '/ws' })
+function find(name: string) {
+  return findTask(track, name, '/ws')
 }

@@ -25,8 +25,7 @@ import {
 } from '../../../render/print/task-overview.ts'
 import { createViewer } from '../../../render/viewer/viewer-state.ts'
 import { createCrashCheck } from '../../../report/crash-check.ts'
-import type { Report } from '../../../report/report.ts'
-import { findLeadingCheck } from '../../../report/report.ts'
+import { findLeadingCheck, type Report } from '../../../report/report.ts'
 import { Run } from '../../../rules/checks/run.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { findLastFailure, findLastStarMiss } from '../../../submission/load-runs.ts'
@@ -71,9 +70,8 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
 
 /** Returns the argument or, if that names a task, the ID of the run in which its last grading failed or missed the star. */
 function findRunId({ args: [name = ''], options: { star, file }, context }: ReplayInvocation): string {
-  const lookup = findTask(loadTrack(), name, context)
-  if (lookup.kind === 'unknown') return name
-  const { task } = lookup
+  const task = findTask(loadTrack(), name, context.cwd)
+  if (task === undefined) return name
   const workspace = locateWorkspace(context.cwd)
   const other = file === undefined ? undefined : resolveSubmission(task, file, context)
   if (star !== undefined) {

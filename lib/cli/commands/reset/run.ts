@@ -12,14 +12,13 @@ import type { ResetInvocation } from './command.ts'
 
 export async function run({ args: [name = ''], options, context }: ResetInvocation): Promise<number> {
   const { cwd, print } = context
-  const lookup = findTask(loadTrack(), name, context)
+  const task = findTask(loadTrack(), name, cwd)
   // Other commands suggest the nearest task. Here, a wrong guess would replace the wrong file.
-  if (lookup.kind === 'unknown')
+  if (task === undefined)
     throw new UserError(
       'unknown-task',
       `reset needs an exact task, but got "${name}". \`npx workbench list\` shows them.`,
     )
-  const { task } = lookup
   const from = options.from === undefined ? undefined : resolveTask(options.from, context)
   const workspace = requireWorkspace(context)
   const previous = findProgramFile(workspace, task)
