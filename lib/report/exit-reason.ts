@@ -15,15 +15,15 @@ import {
 import { explainDataRace } from './data-race.ts'
 import type { FatalError } from './report.ts'
 
-/** Why a run ended early, or undefined if it finished normally. */
-export type ExitReason = FatalError | undefined
-
-/** `file` is the learner's program. The message falls back to its name if there is no source location. */
+/**
+ * Why a run ended early, or undefined if it finished normally. `file` is the learner's program. The message falls back to
+ * its name if there is no source location.
+ */
 export function getExitReason(
   end: RunEnd,
   file: string,
   { isRealTime = false, isStorm = false, hasLargeMessages = false } = {},
-): ExitReason {
+): FatalError | undefined {
   if (end.kind === 'finished') return undefined
   if (end.kind === 'data-race') return explainDataRace(end.race, file)
   const name = path.basename(file)

@@ -5,7 +5,7 @@ import { loadKeyMistakes } from '../../course/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../course/study/prerequisites.ts'
 import { loadReadingList } from '../../course/study/reading.ts'
 import { defaultSeed } from '../../course/track/default-seed.ts'
-import { allTasks, type Track } from '../../course/track/load.ts'
+import { allTasks, loadTrack, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { readDesigns } from '../../course/track/solutions.ts'
@@ -129,6 +129,16 @@ export function createServices(
       },
     },
   }
+}
+
+/** For a command that opens one screen. It needs no workspace, and doesn't follow the learner's progress. */
+export function createScreenServices(
+  context: CliContext,
+  workspace?: Workspace,
+  sandbox?: Sandbox,
+): TuiServices {
+  const services = createServices(context, loadTrack(), workspace ?? { folder: context.cwd }, sandbox)
+  return { ...services, watchRecord: () => () => {} }
 }
 
 function createGradingServices({ context, track, workspace, getSandbox }: ServiceScope) {

@@ -1,6 +1,5 @@
 import { resolve } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
-import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
@@ -28,26 +27,16 @@ export async function run(invocation: PlayInvocation): Promise<number> {
       `The playground needs an interactive terminal: ${describeTerminalObstacles(context.terminalObstacles)} ` +
         'To run a saved plan in a script, use `npx workbench replay`.',
     )
-  const [{ runTerminalUi }, { createServices }] = await Promise.all([
+  const [{ runTerminalUi }, { createScreenServices }] = await Promise.all([
     import('../../tui-services/run.ts'),
     import('../../tui-services/services.ts'),
   ])
   const workspace = locateWorkspace(context.cwd)
-  const shared = createServices(context, loadTrack(), workspace ?? { folder: context.cwd })
+  const shared = createScreenServices(context, workspace)
   // The playground needs no workspace. Without one, a win isn't recorded.
   const services = workspace ? shared.playground : { ...shared.playground, recordWin() {} }
   const playground = await load(services)
-  return runTerminalUi(
-    {
-      ...shared,
-      playground: services,
-      watchRecord: () => () => {},
-    },
-    context,
-    {
-      playground,
-    },
-  )
+  return runTerminalUi({ ...shared, playground: services }, context, { playground })
 }
 
 /** The arguments are checked before the terminal is, and a challenge's search runs after both. */

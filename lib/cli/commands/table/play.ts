@@ -1,4 +1,3 @@
-import { loadTrack } from '../../../course/track/load.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
 import type { GossipRun } from '../../../demos/fanout/gossip-run.ts'
 import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
@@ -6,7 +5,7 @@ import type { LoadedTable, TableRequest } from '../../../tui/kit/store/services.
 import { openTable, showTableRun } from '../../../tui/screens/table/state.ts'
 import type { CliContext } from '../../process/context.ts'
 import { runTerminalUi } from '../../tui-services/run.ts'
-import { createServices } from '../../tui-services/services.ts'
+import { createScreenServices } from '../../tui-services/services.ts'
 
 type TableHost = { context: CliContext; sandbox: Sandbox; workspace: Workspace | undefined }
 
@@ -16,13 +15,11 @@ export function playTable(
   loaded: LoadedTable,
   { context, sandbox, workspace }: TableHost,
 ): Promise<number> {
-  const services = createServices(context, loadTrack(), workspace ?? { folder: context.cwd }, sandbox)
   const table = showTableRun(openTable(request), loaded)
-  return runTerminalUi({ ...services, watchRecord: () => () => {} }, context, { table })
+  return runTerminalUi(createScreenServices(context, workspace, sandbox), context, { table })
 }
 
 /** Plays the run in its screen, which needs no workspace. Resolves to the UI's exit code. */
 export function playGossip(gossip: GossipRun, context: CliContext): Promise<number> {
-  const services = createServices(context, loadTrack(), { folder: context.cwd })
-  return runTerminalUi({ ...services, watchRecord: () => () => {} }, context, { gossip })
+  return runTerminalUi(createScreenServices(context), context, { gossip })
 }

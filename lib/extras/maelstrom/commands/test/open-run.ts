@@ -1,10 +1,8 @@
 import type { CliContext } from '../../../../cli/process/context.ts'
 import { runTerminalUi } from '../../../../cli/tui-services/run.ts'
-import { createServices } from '../../../../cli/tui-services/services.ts'
-import { loadTrack } from '../../../../course/track/load.ts'
-import type { ExitReason } from '../../../../report/exit-reason.ts'
+import { createScreenServices } from '../../../../cli/tui-services/services.ts'
 import type { FailureDetails } from '../../../../report/failure-details.ts'
-import type { CheckResult, Report } from '../../../../report/report.ts'
+import type { CheckResult, FatalError, Report } from '../../../../report/report.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
 import type { TuiServices } from '../../../../tui/kit/store/services.ts'
 import type { TestResults } from '../../workloads/results.ts'
@@ -13,18 +11,16 @@ type CompletedTest = {
   trace: Trace
   results: TestResults
   reason?: FailureDetails
-  exitReason: ExitReason
+  exitReason: FatalError | undefined
   /** The program, unless it ran in real time. */
   file: string | undefined
 }
 
 /** Opens a Maelstrom test in the run screen. Resolves to the UI's exit code. */
 export function openTestRun(test: CompletedTest, context: CliContext): Promise<number> {
-  const shared = createServices(context, loadTrack(), { folder: context.cwd })
-  // Tests run outside any workspace, so there is no progress to watch.
+  const shared = createScreenServices(context)
   const services: TuiServices = {
     ...shared,
-    watchRecord: () => () => {},
     recordCode: async (_file, trace, limit) =>
       test.file === undefined
         ? { kind: 'unavailable', reason: 'unsupported-language' }
