@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useState } from 'react'
 import { toDemonstrationStyle } from '../../render/print/task-overview.ts'
 import { Footer } from '../kit/components/footer.tsx'
 import { SaveStatusContext } from '../kit/components/screen.tsx'
+import { PaddedText } from '../kit/components/text.tsx'
 import { useKeys } from '../kit/hooks/use-keys.ts'
 import { SessionContext, useSessionState } from '../kit/hooks/use-session.ts'
 import { type Theme, ThemeContext } from '../kit/hooks/use-theme.ts'
@@ -53,11 +54,7 @@ export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
               <SaveStatusContext value={describeSaveStatus(state, theme)}>
                 {showScreen(state).view}
               </SaveStatusContext>
-              {state.notice !== '' && (
-                <Box flexShrink={0} paddingX={1}>
-                  <Text>{theme.paint('warn', state.notice)}</Text>
-                </Box>
-              )}
+              {state.notice !== '' && <PaddedText>{theme.paint('warn', state.notice)}</PaddedText>}
               <AppFooter session={session} keymap={getKeymap(state)} />
             </>
           )}

@@ -1,10 +1,9 @@
-import { Box, type BoxProps, type DOMElement, Text } from 'ink'
-import type { ReactNode, Ref } from 'react'
+import { Box, type BoxProps, Text } from 'ink'
+import type { ReactNode } from 'react'
 import { unicodeSymbols } from '../../../render/format/symbols.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 
 type PaneProps = BoxProps & {
-  ref?: Ref<DOMElement>
   title?: string
   isFocused?: boolean
   fitsContent?: boolean

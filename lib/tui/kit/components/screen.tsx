@@ -3,6 +3,7 @@ import { createContext, type ReactNode, useContext } from 'react'
 import { measureWidth } from '../../../render/format/text.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
+import { PaddedText } from './text.tsx'
 
 /** `mark` goes before a screen's status. Without one, `tip` does, if there's room. `error` goes below the screen. */
 export type SaveStatus = { mark?: string; tip?: string | undefined; error?: string | undefined }
@@ -23,11 +24,7 @@ export function Screen({ title, status, children }: { title: string; status?: st
     <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
       <StatusLine left={paint('title', title)} right={prefix(mark || (hasRoom ? tip : ''))} />
       {children}
-      {error && (
-        <Box flexShrink={0} paddingX={1}>
-          <Text>{error}</Text>
-        </Box>
-      )}
+      {error && <PaddedText>{error}</PaddedText>}
     </Box>
   )
 }

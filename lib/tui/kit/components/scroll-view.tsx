@@ -39,18 +39,16 @@ export function ScrollView({ children, unbrokenRows = 0, ...options }: ScrollVie
 /** An array of rows, or an object that renders rows on demand. */
 type RowSource = { length: number; slice(start: number, end: number): string[] }
 
-type ScrollKeys = { up: string; down: string }
-
 type ScrollTextProps = ScrollOptions & {
   render: (style: RenderOptions) => RowSource
-  /** The keys that reveal hidden rows, if the arrow keys don't. */
-  scrollKeys?: ScrollKeys | undefined
+  /** Set if the arrow keys do something else, so that only PgUp and PgDn reveal hidden rows. */
+  hasPageKeys?: boolean
   /** Saves a row by drawing the overflow marker over the bottom border of the surrounding pane. */
   hasMarkerInBorder?: boolean
 }
 
 /** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
-export function ScrollText({ render, scrollKeys, hasMarkerInBorder = false, ...options }: ScrollTextProps) {
+export function ScrollText({ render, hasPageKeys, hasMarkerInBorder = false, ...options }: ScrollTextProps) {
   const theme = useTheme()
   const [ref, { width, height }] = useBoxSize()
   const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])
@@ -66,24 +64,18 @@ export function ScrollText({ render, scrollKeys, hasMarkerInBorder = false, ...o
       marginBottom={hasMarkerInBorder ? -1 : 0}
     >
       <Lines lines={lines.slice(first, first + visibleRows)} />
-      <OverflowMarker above={first} below={lines.length - first - visibleRows} keys={scrollKeys} />
+      <OverflowMarker above={first} below={lines.length - first - visibleRows} hasPageKeys={hasPageKeys} />
     </Box>
   )
 }
 
-function OverflowMarker({
-  above,
-  below,
-  keys,
-}: {
-  above: number
-  below: number
-  keys?: ScrollKeys | undefined
-}) {
+type OverflowProps = { above: number; below: number; hasPageKeys?: boolean | undefined }
+
+function OverflowMarker({ above, below, hasPageKeys }: OverflowProps) {
   const { paint, symbols } = useTheme()
   const parts = [
-    above > 0 && (keys ? `${above} above (${keys.up})` : `${symbols.arrows.up} ${above} more`),
-    below > 0 && (keys ? `${below} more (${keys.down})` : `${symbols.arrows.down} ${below} more`),
+    above > 0 && (hasPageKeys ? `${above} above (PgUp)` : `${symbols.arrows.up} ${above} more`),
+    below > 0 && (hasPageKeys ? `${below} more (PgDn)` : `${symbols.arrows.down} ${below} more`),
   ].filter(Boolean)
   if (parts.length === 0) return null
   return (

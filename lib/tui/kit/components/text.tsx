@@ -9,6 +9,15 @@ export function Paragraph({ children }: { children: ReactNode }) {
   return <Transform transform={(row) => row.replace(leadingSpace, '$1')}>{children}</Transform>
 }
 
+/** Text at its natural height, with the same side margins as a screen's title. */
+export function PaddedText({ children }: { children: ReactNode }) {
+  return (
+    <Box flexShrink={0} paddingX={1}>
+      <Text>{children}</Text>
+    </Box>
+  )
+}
+
 type FieldProps = { label: string; labelWidth?: number; children: string }
 
 /** Wrapped text with a hanging label. */

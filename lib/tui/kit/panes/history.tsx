@@ -40,7 +40,7 @@ export function HistoryTable({ viewer }: { viewer: RunViewerState }) {
         render={() => lines}
         focusRow={blamedLine ?? lines.length - 1}
         focusHeight={blamedLine === undefined ? 1 : lines.length - blamedLine}
-        scrollKeys={isLive ? { up: 'PgUp', down: 'PgDn' } : undefined}
+        hasPageKeys={isLive}
         hasMarkerInBorder
       />
     </Box>

@@ -29,7 +29,7 @@ export function MessagesPane({ viewer }: { viewer: RunViewerState }) {
       <Box ref={ref} flexDirection="column" flexShrink={0} aria-hidden>
         <Lines lines={header} />
       </Box>
-      <ScrollText render={() => rows} focusRow={rows.length - 1} scrollKeys={{ up: 'PgUp', down: 'PgDn' }} />
+      <ScrollText render={() => rows} focusRow={rows.length - 1} hasPageKeys />
     </Pane>
   )
 }

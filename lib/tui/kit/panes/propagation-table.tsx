@@ -1,12 +1,11 @@
-import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { Text, useIsScreenReaderEnabled } from 'ink'
 import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
 import { renderFailure } from '../../../render/pictures/table/failure-text.ts'
 import { describeFrame } from '../../../render/pictures/table/frame-text.ts'
 import { renderRunTable } from '../../../render/pictures/table/run-table.ts'
 import { buildViewerFrame, getFrameOptions, type TableMode } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
-import { Lines } from '../components/text.tsx'
-import { useBoxSize } from '../hooks/use-box-size.ts'
+import { Plot } from '../components/plot.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 
@@ -19,7 +18,6 @@ export function PropagationTable({
   mode?: TableMode
 }) {
   const theme = useTheme()
-  const [ref, size] = useBoxSize()
   const { columns } = useWindowSize()
   if (useIsScreenReaderEnabled()) {
     // A whole overview takes too long to read out, so it has only the selected item.
@@ -35,9 +33,5 @@ export function PropagationTable({
       <Text>{[...renderFailure(viewer, { ...theme, width: columns }), describeFrame(frame)].join('\n')}</Text>
     )
   }
-  return (
-    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
-      {size.width > 0 && <Lines lines={renderRunTable(viewer, mode, { ...theme, ...size })} />}
-    </Box>
-  )
+  return <Plot draw={(canvas) => renderRunTable(viewer, mode, canvas)} />
 }

@@ -4,7 +4,10 @@ import { listCaptions } from '../../../render/pictures/history/captions.ts'
 import { createSlideshow, type Playback } from '../../../render/viewer/playback.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import { createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { AppAction } from './reduce.ts'
 import type { LoadedTable } from './services.ts'
+import type { AppState } from './state.ts'
+import { type AppStore, createEffect, formatError } from './store.ts'
 
 /** A task's example, as the table screen and a pass's Table tab play it. */
 export type ExampleState = {
@@ -37,12 +40,24 @@ export function playExample(loaded: LoadedTable): ExampleState {
 }
 
 /** The earlier design runs once the first row has been shown, so that it doesn't delay that row. */
-export function findDueBaseline(
-  { result, playback, earlier }: ExampleState,
-  isScreenReader: boolean,
-): Baseline | undefined {
-  if (result?.kind !== 'loaded' || result.run.kind !== 'finished' || earlier !== undefined) return undefined
-  return isScreenReader || (playback?.at ?? 0) >= 1 ? result.run.comparison.baseline : undefined
+export function createEarlierDesignLoader(
+  { services, dispatch, getState, notify }: AppStore,
+  findExample: (state: AppState) => ExampleState | undefined,
+  show: (measured: { earlier: string[] }) => AppAction,
+) {
+  function findDueBaseline(): Baseline | undefined {
+    const { result, playback, earlier } = findExample(getState()) ?? {}
+    if (result?.kind !== 'loaded' || result.run.kind !== 'finished' || earlier !== undefined) return undefined
+    return getState().isScreenReader || (playback?.at ?? 0) >= 1 ? result.run.comparison.baseline : undefined
+  }
+  return createEffect(findDueBaseline, async (baseline, signal) => {
+    try {
+      const earlier = await services.measureEarlierDesign(baseline, signal)
+      if (!signal.aborted) dispatch(show({ earlier }))
+    } catch (error) {
+      if (!signal.aborted) notify(formatError(error))
+    }
+  })
 }
 
 /** The run at the table's position. The clock keeps moving between rows, because one row can span many events. */

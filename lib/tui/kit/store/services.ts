@@ -80,12 +80,7 @@ export type TuiServices = {
     trigger?: GradingTrigger,
   ): Promise<Report>
   /** Like `grade`, for one of our programs. It saves nothing. */
-  gradeExample(
-    example: ShippedExample,
-    onEvent: (event: GradeEvent) => void,
-    signal: AbortSignal,
-    shrinkSignal: AbortSignal,
-  ): Promise<Report>
+  gradeExample(example: ShippedExample, ...args: GradingArgs): Promise<Report>
   /** Rejects soon after `signal` aborts. */
   runComparison(
     comparison: Comparison,
@@ -126,6 +121,8 @@ export type TuiServices = {
   playground: PlaygroundServices
   clock: TuiClock
 }
+
+export type GradingArgs = [onEvent: (event: GradeEvent) => void, signal: AbortSignal, shrink: AbortSignal]
 
 /** A mistake's example. */
 export type ShippedExample = Pick<KnownMistake, 'task' | 'title' | 'program'>

@@ -4,16 +4,7 @@ import { formatMetric } from '../../../render/format/text.ts'
 import type { InfectionModel } from '../../../theory/delivery.ts'
 
 /** With an interval, `deadlineMs` takes the place of `rounds`. */
-export type NumberField =
-  | 'target'
-  | 'nodes'
-  | 'rounds'
-  | 'loss'
-  | 'fanout'
-  | 'deadlineMs'
-  | 'maxSends'
-  | 'intervalMs'
-  | 'latencyMs'
+export type NumberField = keyof typeof presets
 export type FanoutSettings = Record<NumberField, number> & {
   model: InfectionModel
   preset: 'memberlist' | undefined
@@ -46,7 +37,7 @@ const unsetLabels: Partial<Record<NumberField, string>> = {
 const counts = Array.from({ length: 30 }, (_, index) => index + 1)
 
 /** The values that the arrow keys step through. The first and the last also limit typed numbers. */
-const presets: Record<NumberField, number[]> = {
+const presets = {
   target: [0.5, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.99999, 0.999999],
   nodes: [2, 3, 4, 5, 7, 10, 15, 25, 50, 100, 200, 500, 1000, 10_000, 100_000, 1_000_000],
   rounds: [unset, ...counts],

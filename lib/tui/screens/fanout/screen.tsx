@@ -33,7 +33,6 @@ export const fanoutScreen = defineScreen(fanoutSlot, {
 })
 
 const methodLabels = { exact: 'exact result', hybrid: 'approximate result', simulated: 'simulated result' }
-const pageKeys = { up: 'PgUp', down: 'PgDn' }
 
 /** `placeholder` says why there are no results. */
 type TabProps = { fanout: FanoutState; results: FanoutResults | undefined; placeholder: string }
@@ -132,7 +131,7 @@ function Calculator(props: TabProps) {
         )}
         {hasDetails && (
           <Pane title="Details">
-            <ScrollText scrollKeys={pageKeys} render={(style) => renderFormDetails(fanout, results, style)} />
+            <ScrollText hasPageKeys render={(style) => renderFormDetails(fanout, results, style)} />
           </Pane>
         )}
       </Box>
@@ -156,7 +155,7 @@ function SmallCalculator({ fanout, results, placeholder }: TabProps) {
     <>
       <InputsPane {...fanout} maxFields={1} />
       <ScrollText
-        scrollKeys={pageKeys}
+        hasPageKeys
         render={(style) =>
           results && !fanout.pending
             ? [...renderFanoutAnswer(results, style), '', ...renderFormDetails(fanout, results, style)]
@@ -224,7 +223,7 @@ function OutcomePane({ results, hasTable }: { results: FanoutResults; hasTable: 
   return (
     <Pane title={`With K = ${fanout}`}>
       <ScrollText
-        scrollKeys={pageKeys}
+        hasPageKeys
         render={({ width }) => [
           ...Object.entries(metrics).map(
             ([label, value]) => label.padEnd(width - value.length) + paint('strong', value),

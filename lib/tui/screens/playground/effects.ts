@@ -111,16 +111,11 @@ export function createWinRecorders(store: AppStore) {
     playground.recordWin(task, challenge, plan)
     refreshProgress(store)
   }
-  const notifyError = (error: unknown) => store.notify(formatError(error))
   const onVerdict = createEffect(
     () => getPlay()?.challenge.result?.verdict,
     (verdict) => {
       const { play } = getPlay() ?? {}
-      try {
-        if (play && verdict.kind === 'won') record(play, play.plan)
-      } catch (error) {
-        notifyError(error)
-      }
+      if (play && verdict.kind === 'won') store.tryOrNotify(() => record(play, play.plan))
     },
   )
   const onAction = createEffect(
@@ -148,7 +143,7 @@ export function createWinRecorders(store: AppStore) {
         else if (isWon && !isSameChallenge)
           store.notify(`Your last moves won "${challenge.spec.title}". The win is saved.`)
       } catch (error) {
-        if (!signal.aborted) notifyError(error)
+        if (!signal.aborted) store.notify(formatError(error))
       }
     },
   )

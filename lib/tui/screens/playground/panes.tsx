@@ -112,7 +112,7 @@ function ActionsPane({ play }: { play: PlayState }) {
       .flatMap((line) => hardWrap(line, style.width))
   return (
     <Pane title="Actions and replies, newest first" isFocused>
-      <ScrollText render={render} scrollKeys={{ up: 'PgUp', down: 'PgDn' }} />
+      <ScrollText render={render} hasPageKeys />
     </Pane>
   )
 }

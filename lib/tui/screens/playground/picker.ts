@@ -1,3 +1,4 @@
+import { attempt } from 'es-toolkit/util'
 import { escapeJson } from '../../../common/escape.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
 import type { Intent } from '../../kit/keys/keymap.ts'
@@ -28,12 +29,8 @@ export function openEditor(body: Body, readsFirst: boolean): RequestEditor {
 
 /** Undefined unless the text is a JSON object with a string `type`. */
 export function parseRequest({ characters }: RequestEditor): Body | undefined {
-  try {
-    const body = JSON.parse(characters.join(''))
-    return typeof body?.type === 'string' ? body : undefined
-  } catch {
-    return undefined
-  }
+  const [, body] = attempt(() => JSON.parse(characters.join('')))
+  return typeof body?.type === 'string' ? body : undefined
 }
 
 export function reduceEditor(editor: RequestEditor, action: EditorAction): RequestEditor {

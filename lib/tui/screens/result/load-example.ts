@@ -1,22 +1,25 @@
 import { defaultSeed } from '../../../course/track/default-seed.ts'
-import type { Baseline } from '../../../demos/table-run.ts'
 import type { Report } from '../../../report/report.ts'
-import { type ExampleState, findDueBaseline, playExample } from '../../kit/store/example-state.ts'
+import { createEarlierDesignLoader, playExample } from '../../kit/store/example-state.ts'
 import type { TableRequest } from '../../kit/store/services.ts'
-import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { type AppStore, createEffect } from '../../kit/store/store.ts'
 import { getShownExample } from '../run/display.ts'
-import { getRun, sendToRun } from '../run/slot.ts'
+import { getRun, sendToRun, setRun } from '../run/slot.ts'
 import { getReport } from '../run/state.ts'
 import { getOpenTask } from '../task/state.ts'
 import { resultSlot, showsRun } from './state.ts'
 
 /** Runs a pass's example only once its Table tab is on display, so that the pass doesn't wait for it. */
-export function createExampleLoaders({ services, dispatch, getState, notify }: AppStore) {
-  const unavailable = sendToRun({ kind: 'example-unavailable' })
+export function createExampleLoaders(store: AppStore) {
+  const { services, dispatch, getState } = store
+  const unavailable = setRun({ example: undefined, tableSource: 'viewer' })
 
-  function findDue<Job>(select: (example: ExampleState) => Job) {
-    const example = showsRun(getState()) && getShownExample(getRun(getState()))
-    return example && select(example)
+  const findExample = (state: AppState) => (showsRun(state) ? getShownExample(getRun(state)) : undefined)
+
+  function findDueReport(): Report | undefined {
+    const example = findExample(getState())
+    return example && example.result === undefined ? getReport(getRun(getState())) : undefined
   }
 
   function createRequest({ file }: Report): TableRequest {
@@ -37,23 +40,8 @@ export function createExampleLoaders({ services, dispatch, getState, notify }: A
     )
   }
 
-  async function loadEarlierDesign(baseline: Baseline, signal: AbortSignal): Promise<void> {
-    try {
-      const earlier = await services.measureEarlierDesign(baseline, signal)
-      if (!signal.aborted) dispatch(sendToRun({ kind: 'example-loaded', loaded: { earlier } }))
-    } catch (error) {
-      if (!signal.aborted) notify(formatError(error))
-    }
-  }
-
   return [
-    createEffect(
-      () => findDue(({ result }) => result === undefined && getReport(getRun(getState()))),
-      loadExample,
-    ),
-    createEffect(
-      () => findDue((example) => findDueBaseline(example, getState().isScreenReader)),
-      loadEarlierDesign,
-    ),
+    createEffect(findDueReport, loadExample),
+    createEarlierDesignLoader(store, findExample, (loaded) => sendToRun({ kind: 'example-loaded', loaded })),
   ]
 }

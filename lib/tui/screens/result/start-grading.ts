@@ -2,6 +2,7 @@ import { UserError } from '../../../common/user-error.ts'
 import { detectUpdate } from '../../../course/installation/build-guard.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
+import type { GradingArgs } from '../../kit/store/services.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
 import type { RunAction } from '../run/reduce.ts'
 import { refreshProgress } from '../task/effects.ts'
@@ -13,11 +14,7 @@ export type GradingHandle = { grading: AbortController; shrinking: AbortControll
 export function startGrading(
   store: AppStore,
   send: (action: RunAction) => void,
-  grade: (
-    onEvent: (event: GradeEvent) => void,
-    signal: AbortSignal,
-    shrinkSignal: AbortSignal,
-  ) => Promise<Report>,
+  grade: (...args: GradingArgs) => Promise<Report>,
 ): GradingHandle {
   const grading = new AbortController()
   const shrinking = new AbortController()

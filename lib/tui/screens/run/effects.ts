@@ -3,7 +3,7 @@ import type { CheckResult, Report } from '../../../report/report.ts'
 import { mayHaveSlip } from '../../../report/slip.ts'
 import { type AppStore, createEffect } from '../../kit/store/store.ts'
 import { hasFailed } from './failures.ts'
-import { getRun, getRunFile, sendToRun } from './slot.ts'
+import { getRun, getRunFile, sendToRun, setRun } from './slot.ts'
 import { getReport } from './state.ts'
 
 /** Adds the code to an explanation that the report doesn't have. It waits for the report, so that it can't slow grading. */
@@ -58,7 +58,7 @@ export function createNameChecker({ services, dispatch, getState }: AppStore) {
       const task = getRun(getState())?.task
       const file = getFile()
       const findings = task && file && (await services.checkNames({ task, file }, signal))
-      if (findings && !signal.aborted) dispatch(sendToRun({ kind: 'compiled', findings }))
+      if (findings && !signal.aborted) dispatch(setRun({ compilerFindings: findings }))
     },
   )
 }

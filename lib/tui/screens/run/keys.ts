@@ -39,7 +39,7 @@ import { getShownExample } from './display.ts'
 import { showMissedStar } from './effects.ts'
 import { listFailingRuns } from './failures.ts'
 import { showsGrading } from './preview.ts'
-import { type RunScreenState, runSlot, sendToRun } from './slot.ts'
+import { type RunScreenState, runSlot, sendToRun, setRun } from './slot.ts'
 import { getActiveTab, getReport, isProblemRun, listPlaybackTabs, listTabs, type RunState } from './state.ts'
 
 /** The bindings that every run has. `isVerdictTab` is false on the tabs that play the run. */
@@ -93,12 +93,7 @@ const nextNode = withHelp(
   'Select the next node',
   bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node'),
 )
-const closeOverlay = bind(
-  'back',
-  sendToRun({ kind: 'run-overlay', overlay: undefined }),
-  'Return to the run',
-  'close',
-)
+const closeOverlay = bind('back', setRun({ overlay: undefined }), 'Return to the run', 'close')
 
 function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[] {
   const tab = getActiveTab(run)
@@ -131,11 +126,7 @@ function listExampleKeys(
   state: AppState,
   own?: OwnKeys,
 ): KeyBinding[] {
-  const gradedRun = bindAction(
-    sendToRun({ kind: 'table-source', source: 'viewer' }),
-    'Show a graded run',
-    'graded run',
-  )
+  const gradedRun = bindAction(setRun({ tableSource: 'viewer' }), 'Show a graded run', 'graded run')
   if (playback === undefined) return [gradedRun]
   const stepThrough = bindStepper(run, getViewer(playback), state, own)
   if (state.isScreenReader) return [gradedRun, stepThrough, ...scrolling]
@@ -147,11 +138,7 @@ function listExampleKeys(
   return [play, step, gradedRun, stepThrough, ...seeking, scrollRows, scrollPages]
 }
 
-const showExample = bindAction(
-  sendToRun({ kind: 'table-source', source: 'example' }),
-  "Show the task's example",
-  'example',
-)
+const showExample = bindAction(setRun({ tableSource: 'example' }), "Show the task's example", 'example')
 
 function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding[] {
   const example = getShownExample(run)
@@ -166,11 +153,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
     bind('play', sendToRun({ kind: 'play-from-start' }), 'Play the run from its start', 'play'),
   )
   const stepThrough = bindStepper(run, viewer, state, own)
-  const details = bindAction(
-    sendToRun({ kind: 'run-overlay', overlay: 'details' }),
-    "Show the selected node's state",
-    'node state',
-  )
+  const details = bindAction(setRun({ overlay: 'details' }), "Show the selected node's state", 'node state')
   const selectNode = unless(
     network.propagation.nodes.length === 1 && 'This run has only one node.',
     bindPair('move', (by) => sendToRun({ kind: 'node', by }), 'node'),
@@ -213,7 +196,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
       const bindMode = (mode: RunState['tableMode'], description: string, reason: string | false = false) =>
         unless(
           run.tableMode === mode ? 'The table already shows this.' : reason,
-          bindAction(sendToRun({ kind: 'table-mode', mode }), description, mode),
+          bindAction(setRun({ tab: 'Table', tableMode: mode }), description, mode),
         )
       return [
         play,

@@ -5,7 +5,6 @@ import { cycle, type RunViewerAction, reduceViewer } from '../../../render/viewe
 import { createRerunViewer, createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { CheckResult, Report } from '../../../report/report.ts'
-import type { CompilerFindings } from '../../../report/slip.ts'
 import { crashCheckId } from '../../../rules/checks/crash-steps.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { ExampleState } from '../../kit/store/example-state.ts'
@@ -26,16 +25,12 @@ import { reduceWhy, syncWhy } from './why-state.ts'
 export type RunAction =
   | { kind: 'event'; event: GradeEvent; autoplay: boolean }
   | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
-  | { kind: 'run-overlay'; overlay: RunState['overlay'] }
-  | { kind: 'table-mode'; mode: RunState['tableMode'] }
-  | { kind: 'table-source'; source: RunState['tableSource'] }
+  | { kind: 'set'; changes: Partial<RunState> }
   | { kind: 'example-loaded'; loaded: Partial<ExampleState> }
   | { kind: 'example-playback'; action: PlaybackAction }
-  | { kind: 'example-unavailable' }
   | { kind: 'show-rerun' | 'skip-preview' | 'play-from-start' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
   | { kind: 'show-star'; trace: Trace; check: CheckResult }
-  | { kind: 'compiled'; findings: CompilerFindings }
   | WhyAction
   | RunViewerAction
 
@@ -114,18 +109,12 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
       const shown = showDeferredRun(run)
       return playFromStart(shown, listPlaybackTabs(shown)[0])
     }
-    case 'run-overlay':
-      return { ...run, overlay: action.overlay }
-    case 'table-mode':
-      return { ...run, tab: 'Table', tableMode: action.mode }
-    case 'table-source':
-      return { ...run, tableSource: action.source }
+    case 'set':
+      return { ...run, ...action.changes }
     case 'example-loaded':
       return { ...run, example: run.example && { ...run.example, ...action.loaded } }
     case 'example-playback':
       return reduceExample(run, action.action)
-    case 'example-unavailable':
-      return { ...run, example: undefined, tableSource: 'viewer' }
     case 'skip-preview':
       return skipPreview(run)
     case 'show-rerun':
@@ -153,8 +142,6 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
       const next = cycle(retained, shown, action.by)
       return next?.trace ? pinRun(run, next.trace, findRequired(next.failed)) : run
     }
-    case 'compiled':
-      return { ...run, compilerFindings: action.findings }
     case 'why-select':
     case 'why-zoom':
     case 'why-recorded':

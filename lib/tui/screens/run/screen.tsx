@@ -7,7 +7,7 @@ import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
-import { Lines } from '../../kit/components/text.tsx'
+import { Lines, PaddedText } from '../../kit/components/text.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
@@ -27,7 +27,7 @@ import { GradingView } from './grading.tsx'
 import { findProblemStep, getRunKeymap } from './keys.ts'
 import { type RunScreenState, runSlot } from './slot.ts'
 import { getActiveTab, listTabs, type RunState } from './state.ts'
-import { ExampleLabel, formatStatus, RerunLine, RunLabel } from './status.tsx'
+import { describeRerun, ExampleLabel, formatStatus, RunLabel } from './status.tsx'
 import { WhyPane } from './why.tsx'
 
 export const runScreen = defineScreen(runSlot, {
@@ -60,6 +60,7 @@ export function RunScreen({
 
 function Display({ run, state, isOwn }: { run: RunState; state: AppState; isOwn: boolean }) {
   const { baseFolder, isScreenReader } = state
+  const theme = useTheme()
   const { rows } = useWindowSize()
   const display = getDisplay(run)
   switch (display.kind) {
@@ -86,7 +87,7 @@ function Display({ run, state, isOwn }: { run: RunState; state: AppState; isOwn:
       return (
         <>
           <TabBar run={run}>{tab !== 'Checks' && <RunLabel run={run} />}</TabBar>
-          <RerunLine run={run} />
+          {run.rerun && <PaddedText>{describeRerun(run, theme)}</PaddedText>}
           {run.overlay ? <DetailsPane viewer={viewer} /> : <TabPane run={run} baseFolder={baseFolder} />}
           {hasClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
         </>

@@ -39,3 +39,5 @@ export const sendToRun = (action: RunAction): StackChange => ({
     return owner?.run ? replaceScreen(state, owner, { ...owner, run: reduceRun(owner.run, action) }) : state
   },
 })
+
+export const setRun = (changes: Partial<RunState>) => sendToRun({ kind: 'set', changes })

@@ -102,13 +102,3 @@ export function describeRerun({ rerun, previous, completed }: RunState, { paint,
     ? paint('warn', 'The last failing run is fixed, but another run fails.')
     : paint('good', `${symbols.passed} The last failing run is fixed.`)
 }
-
-export function RerunLine({ run }: { run: RunState }) {
-  const theme = useTheme()
-  if (!run.rerun) return null
-  return (
-    <Box flexShrink={0} paddingX={1}>
-      <Text>{describeRerun(run, theme)}</Text>
-    </Box>
-  )
-}

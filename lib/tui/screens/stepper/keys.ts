@@ -35,6 +35,8 @@ export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap
   const { entries, index, variable, code } = stepper
   const goTo = (target: number, reason: string) =>
     target === -1 ? unavailable(reason) : send({ kind: 'stepper-go', index: target })
+  const move = (by: number) =>
+    send({ kind: 'stepper-go', index: Math.max(0, Math.min(entries.length - 1, index + by)) })
   const previous = findAtSameNode(stepper, -1)
   const next = findAtSameNode(stepper, 1)
   const node = entries[index]?.node
@@ -42,10 +44,7 @@ export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap
     unless(code.kind !== 'recorded' && "This run's code isn't shown.", binding)
   return {
     bindings: [
-      unless(
-        entries.length <= 1 && 'This run has no other event.',
-        bindPair('move', (by) => send({ kind: 'stepper-move', by }), 'event'),
-      ),
+      unless(entries.length <= 1 && 'This run has no other event.', bindPair('move', move, 'event')),
       unless(
         (node === undefined || Math.max(previous, next) === -1) && 'This node has no other event.',
         bindPair(
@@ -85,7 +84,7 @@ export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap
       ),
       ...(stepper.bindEdit ? [stepper.bindEdit(state, getFocusLine(stepper))] : []),
       scrollPages,
-      bindPair('ends', (by) => send({ kind: 'stepper-move', by: by * Infinity })),
+      bindPair('ends', (by) => move(by * Infinity)),
       ...appKeys,
     ].map((binding) => ({ ...binding, help: binding.meaning && help[binding.meaning] })),
   }

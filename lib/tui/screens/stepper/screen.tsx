@@ -86,7 +86,7 @@ function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: Scr
             focusHeight={Math.floor(size.rows / 6)}
             resetKey={String(index)}
             isActive={!isExpanded}
-            scrollKeys={pageKeys}
+            hasPageKeys
           />
           <Lines
             lines={[
@@ -107,7 +107,7 @@ function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: Scr
               .flatMap((name) => wrapPlain(formatVariable(name, stepper), style.width))
           }
           resetKey={`${index} ${variable}`}
-          scrollKeys={pageKeys}
+          hasPageKeys
         />
       ) : (
         <Box height={variableRows} flexShrink={0} flexDirection="column">
@@ -117,8 +117,6 @@ function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: Scr
     </Screen>
   )
 }
-
-const pageKeys = { up: 'PgUp', down: 'PgDn' }
 
 function renderVariables(names: string[], stepper: StepperState, { width, symbols }: RenderOptions): string {
   return names

@@ -27,7 +27,6 @@ export type StepperState = {
 }
 
 export type StepperAction =
-  | { kind: 'stepper-move'; by: number }
   | { kind: 'stepper-go'; index: number }
   | { kind: 'stepper-variable' }
   | { kind: 'stepper-recorded'; recording: CodeRecording | { kind: 'error'; message: string } }
@@ -55,13 +54,8 @@ export function openStepper(
 export const stepperSlot = createSlot('stepper', reduceStepper)
 
 function reduceStepper(state: StepperState, action: StepperAction): StepperState {
-  const { entries, index, code, source } = state
+  const { entries, code, source } = state
   switch (action.kind) {
-    case 'stepper-move':
-      return reduceStepper(state, {
-        kind: 'stepper-go',
-        index: Math.max(0, Math.min(entries.length - 1, index + action.by)),
-      })
     case 'stepper-go': {
       const { at = 0, node, event } = entries[action.index] ?? {}
       return {

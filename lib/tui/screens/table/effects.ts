@@ -1,6 +1,5 @@
 import { runGossip } from '../../../demos/fanout/gossip-run.ts'
 import type { SavedResult } from '../../../submission/load-runs.ts'
-import { findDueBaseline } from '../../kit/store/example-state.ts'
 import { type AppStore, createEffect, formatError, stopOnAbort, tickWhile } from '../../kit/store/store.ts'
 import { openGossip } from '../gossip/state.ts'
 import { restoreRun } from '../run/reduce.ts'
@@ -29,23 +28,6 @@ export function createTableLoader({ services, dispatch, getState, notify }: AppS
       } catch (error) {
         const result = { kind: 'error', message: formatError(error) } as const
         if (!signal.aborted) dispatch(tableSlot.set({ ...openTable(request), isDue: false, result }))
-      }
-    },
-  )
-}
-
-export function createEarlierDesignLoader({ services, dispatch, getState, notify }: AppStore) {
-  return createEffect(
-    () => {
-      const table = tableSlot.find(getState())
-      return table && findDueBaseline(table, getState().isScreenReader)
-    },
-    async (baseline, signal) => {
-      try {
-        const earlier = await services.measureEarlierDesign(baseline, signal)
-        if (!signal.aborted) dispatch(tableSlot.set({ earlier }))
-      } catch (error) {
-        if (!signal.aborted) notify(formatError(error))
       }
     },
   )

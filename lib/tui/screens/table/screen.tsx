@@ -1,20 +1,14 @@
-import { Box, Text } from 'ink'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
 import { isAtEnd } from '../../../render/viewer/playback.ts'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
+import { PaddedText } from '../../kit/components/text.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { ExampleView, formatProgress } from '../../kit/panes/example.tsx'
 import { NetworkPane } from '../../kit/panes/network.tsx'
 import { PlaybackBar } from '../../kit/panes/playback-bar.tsx'
-import { getViewer } from '../../kit/store/example-state.ts'
-import {
-  createEarlierDesignLoader,
-  createFailureFinder,
-  createTableLoader,
-  createTableTicker,
-  createTableWatcher,
-} from './effects.ts'
+import { createEarlierDesignLoader, getViewer } from '../../kit/store/example-state.ts'
+import { createFailureFinder, createTableLoader, createTableTicker, createTableWatcher } from './effects.ts'
 import { getTableKeymap } from './keys.ts'
 import { getOwnFile, hasNetworkTab, openTable, showsNetwork, type TableState, tableSlot } from './state.ts'
 
@@ -24,7 +18,7 @@ export const tableScreen = defineScreen(tableSlot, {
   effects: [
     createTableWatcher,
     createTableLoader,
-    createEarlierDesignLoader,
+    (store) => createEarlierDesignLoader(store, tableSlot.find, tableSlot.set),
     createFailureFinder,
     createTableTicker,
   ],
@@ -47,11 +41,9 @@ function TableScreen({ screen: table, state: { isScreenReader } }: ScreenProps<T
       {viewer ? <NetworkPane viewer={viewer} isFocused /> : <ExampleView example={table} />}
       {viewer && <PlaybackBar viewer={viewer} />}
       {table.failure && (
-        <Box flexShrink={0} paddingX={1}>
-          <Text>
-            {paint('bad', `${symbols.failed} This program failed its last grading.`)} Press ] to see that run.
-          </Text>
-        </Box>
+        <PaddedText>
+          {paint('bad', `${symbols.failed} This program failed its last grading.`)} Press ] to see that run.
+        </PaddedText>
       )}
     </Screen>
   )

@@ -15,7 +15,10 @@ const tick = (count: number) =>
   Array.from({ length: count }, (): RunAction => ({ kind: 'tick', elapsedMs: 100 }))
 const failing = toActions(gradeEvents(violatedReport))
 /** A pass whose Table shows a graded run. */
-const passing: RunAction[] = [...toActions(gradeEvents(passedReport)), { kind: 'example-unavailable' }]
+const passing: RunAction[] = [
+  ...toActions(gradeEvents(passedReport)),
+  { kind: 'set', changes: { example: undefined, tableSource: 'viewer' } },
+]
 
 it('keeps the run that the learner is using, and offers the shrunk one as the next failure', () => {
   const [check] = failedChecks(violatedReport)
