@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit/function'
 import {
   computeDelivery,
   type DeliveryStats,
@@ -14,7 +15,6 @@ export type ReachGoal = Omit<GossipSetting, 'fanout'> & { target: number }
 /** `minFanout` is null if even the largest fanout misses the target. */
 export type MinFanoutResult = {
   minFanout: number | null
-  method: 'exact' | 'hybrid'
   deliveryAt(fanout: number): DeliveryStats
   /** A larger fanout than the answer may exceed the exact solver's budget. */
   methodAt(fanout: number): 'exact' | 'hybrid'
@@ -49,16 +49,10 @@ export function findMinFanout(goal: ReachGoal): MinFanoutResult {
   if (found !== 'unknown' && exact(reportedFanout) && exact(Math.max(min, reportedFanout - 1)))
     return {
       minFanout,
-      method: 'exact',
       deliveryAt: (fanout) => exact(fanout) ?? hybrid(fanout),
       methodAt: (fanout) => (exact(fanout) ? 'exact' : 'hybrid'),
     }
-  return {
-    minFanout: toFanout(search(hybrid)),
-    method: 'hybrid',
-    deliveryAt: hybrid,
-    methodAt: () => 'hybrid',
-  }
+  return { minFanout: toFanout(search(hybrid)), deliveryAt: hybrid, methodAt: () => 'hybrid' }
 }
 
 /** Allows for rounding error, so that an exact tie meets the target. */
@@ -75,11 +69,7 @@ function findGuaranteedFanout(goal: ReachGoal): SearchResult {
 function memoizeSolver(goal: ReachGoal, method: 'hybrid' | 'estimate'): (fanout: number) => DeliveryStats
 function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) => DeliveryStats | undefined
 function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) => DeliveryStats | undefined {
-  const cache = new Map<number, DeliveryStats | undefined>()
-  return (fanout) => {
-    if (!cache.has(fanout)) cache.set(fanout, computeDelivery({ ...goal, fanout }, method))
-    return cache.get(fanout)
-  }
+  return memoize((fanout: number) => computeDelivery({ ...goal, fanout }, method))
 }
 
 /** Returns `fanout` and up to two valid fanouts on each side of it. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findMinFanout, type ReachGoal } from '../../lib/theory/minimum-fanout.ts'
+import { findMinFanout, meetsTarget, type ReachGoal } from '../../lib/theory/minimum-fanout.ts'
 import { findMinRounds } from '../../lib/theory/minimum-rounds.ts'
 import { minFanoutCases } from './reference.ts'
 
@@ -15,8 +15,8 @@ describe('findMinFanout', () => {
     [1000, 'inf', 'once', [10, 12, 14, 16]],
   ] as const)('matches known values for %i nodes, %s rounds, model %s', (nodes, rounds, model, fanouts) => {
     const actual = [0.9, 0.99, 0.999, 0.9999].map((target) => {
-      const { minFanout, method } = findMinFanout({ ...noFaults, nodes, rounds, model, target })
-      expect(method).toBe('exact')
+      const { minFanout, methodAt } = findMinFanout({ ...noFaults, nodes, rounds, model, target })
+      expect(methodAt(minFanout ?? 0)).toBe('exact')
       return minFanout
     })
     expect(actual).toEqual(fanouts)
@@ -47,39 +47,45 @@ describe('findMinFanout', () => {
 
   it('uses the hybrid solver for a million nodes', () => {
     const goal = { ...noFaults, nodes: 1_000_000, rounds: 12, model: 'forever' as const, target: 0.999 }
-    const { minFanout, method, deliveryAt } = findMinFanout(goal)
-    expect({ minFanout, method }).toEqual({ minFanout: 6, method: 'hybrid' })
+    const { minFanout, methodAt, deliveryAt } = findMinFanout(goal)
+    expect({ minFanout, method: methodAt(6) }).toEqual({ minFanout: 6, method: 'hybrid' })
     expect(deliveryAt(5).reach.pAll).toBeLessThan(0.999)
   })
 })
 
 describe('findMinRounds', () => {
+  function solveRounds(goal: Parameters<typeof findMinRounds>[0]) {
+    const { delivery } = findMinRounds(goal)
+    const first = delivery.byRound.findIndex((reach) => meetsTarget(reach, goal.target))
+    return { minRounds: first < 0 ? null : first, delivery }
+  }
+
   it('matches known values for 25 nodes and fanout 2', () => {
     const goal = { ...noFaults, nodes: 25, fanout: 2, model: 'forever' as const }
-    expect(findMinRounds({ ...goal, target: 0.95 }).minRounds).toBe(6)
-    const { minRounds, delivery } = findMinRounds({ ...goal, target: 0.99 })
+    expect(solveRounds({ ...goal, target: 0.95 }).minRounds).toBe(6)
+    const { minRounds, delivery } = solveRounds({ ...goal, target: 0.99 })
     expect(minRounds).toBe(7)
     expect(delivery.byRound[5]?.pAll).toBeCloseTo(0.734, 4)
     expect(delivery.byRound[6]?.pAll).toBeCloseTo(0.9611, 4)
     expect(delivery.byRound[7]?.pAll).toBeCloseTo(0.9951, 4)
   })
 
-  it('returns null if the epidemic dies out before meeting the target', () => {
+  it('finds none if the epidemic dies out before meeting the target', () => {
     const goal = { ...noFaults, nodes: 100, fanout: 4, model: 'once' as const, target: 0.9 }
-    expect(findMinRounds(goal).minRounds).toBeNull()
-    expect(findMinRounds({ ...goal, fanout: 8 }).minRounds).toBeGreaterThan(3)
+    expect(solveRounds(goal).minRounds).toBeNull()
+    expect(solveRounds({ ...goal, fanout: 8 }).minRounds).toBeGreaterThan(3)
   })
 
-  it('returns null if no message arrives, unless there is only one node', () => {
+  it('finds none if no message arrives, unless there is only one node', () => {
     const goal = { ...noFaults, nodes: 10, fanout: 0, model: 'forever' as const, target: 0.9 }
-    expect(findMinRounds(goal).minRounds).toBeNull()
-    expect(findMinRounds({ ...goal, fanout: 3, loss: 1 }).minRounds).toBeNull()
-    expect(findMinRounds({ ...goal, nodes: 1 }).minRounds).toBe(0)
+    expect(solveRounds(goal).minRounds).toBeNull()
+    expect(solveRounds({ ...goal, fanout: 3, loss: 1 }).minRounds).toBeNull()
+    expect(solveRounds({ ...goal, nodes: 1 }).minRounds).toBe(0)
   })
 
   it('finds large round counts under heavy loss', () => {
     const goal = { nodes: 25, crashed: 0, loss: 0.9, fanout: 1, model: 'forever' as const, target: 0.9 }
-    const { minRounds, delivery } = findMinRounds(goal)
+    const { minRounds, delivery } = solveRounds(goal)
     expect(minRounds).toBeGreaterThan(50)
     expect(delivery.byRound[(minRounds ?? 0) - 1]?.pAll).toBeLessThan(0.9)
   })

@@ -1,4 +1,4 @@
-import type { StateMoments } from './moments.ts'
+import { createMoments, type StateMoments } from './moments.ts'
 
 /** Buckets are logarithmic, so states in the same bucket differ by about 1% at most. */
 const bucketWidth = 0.01
@@ -16,15 +16,7 @@ export class MomentAccumulator {
     if (!(probability > 0)) return
     const key = getBucketIndex(this.#alive - uninformed) * 1e6 + getBucketIndex(senders)
     const bucket = this.#buckets.get(key)
-    if (bucket === undefined)
-      this.#buckets.set(key, {
-        probability,
-        uninformed,
-        senders,
-        uninformedVariance: 0,
-        covariance: 0,
-        senderVariance: 0,
-      })
+    if (bucket === undefined) this.#buckets.set(key, createMoments(probability, uninformed, senders))
     else addToBucket(bucket, probability, uninformed, senders)
   }
 

@@ -14,6 +14,11 @@ export type StateMoments = {
   senderVariance: number
 }
 
+/** A bucket with a single state. */
+export function createMoments(probability: number, uninformed: number, senders: number): StateMoments {
+  return { probability, uninformed, senders, uninformedVariance: 0, covariance: 0, senderVariance: 0 }
+}
+
 /**
  * Advances a bucket by one round with the delta method. A single state has E[w'] = g(w, s) = w · q1^s (see escape.ts).
  * The new mean is the second-order expansion of g. The new variance is the old one propagated through g's gradient,

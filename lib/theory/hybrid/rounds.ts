@@ -5,7 +5,7 @@ import { type ExactPhase, getExactPhaseLimit } from './exact-phase.ts'
 import { InfectAndDiePhase } from './infect-and-die-phase.ts'
 import { InfectForeverPhase } from './infect-forever-phase.ts'
 import { MomentAccumulator } from './moment-accumulator.ts'
-import { advanceMoments, estimateReach, type StateMoments } from './moments.ts'
+import { advanceMoments, createMoments, estimateReach, type StateMoments } from './moments.ts'
 
 /** Which informed nodes send in a round: all, or only those informed in the previous round. */
 export type SenderPolicy = 'all' | 'fresh'
@@ -48,16 +48,7 @@ function createExactPhase(
 }
 
 /** The state in which only the source is informed. */
-export function createInitialMoments(alive: number): StateMoments {
-  return {
-    probability: 1,
-    uninformed: alive - 1,
-    senders: 1,
-    uninformedVariance: 0,
-    covariance: 0,
-    senderVariance: 0,
-  }
-}
+export const createInitialMoments = (alive: number) => createMoments(1, alive - 1, 1)
 
 export function sumReach(parts: ReachStats[]): ReachStats {
   return parts.reduce((total, { pAll, pMiss, missed }) => ({

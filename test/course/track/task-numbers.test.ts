@@ -1,6 +1,7 @@
 import { it } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { readTaskText } from '../../../lib/course/track/task-text.ts'
+import { meetsTarget } from '../../../lib/theory/minimum-fanout.ts'
 import { findMinRounds } from '../../../lib/theory/minimum-rounds.ts'
 import { computeExpectedRounds } from '../../support/expected-rounds.ts'
 import { expectNumbers } from '../../support/numbers.ts'
@@ -16,8 +17,11 @@ function solveReach(fanout: number): number {
   return fraction
 }
 
-const exactRounds = (nodes: number) =>
-  findMinRounds({ nodes, fanout: 3, target: 0.99, model: 'forever', loss: 0, crashed: 0 }).minRounds
+function exactRounds(nodes: number): number {
+  const target = 0.99
+  const { delivery } = findMinRounds({ nodes, fanout: 3, target, model: 'forever', loss: 0, crashed: 0 })
+  return delivery.byRound.findIndex((reach) => meetsTarget(reach, target))
+}
 
 const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mode) =>
   computeExpectedRounds(1000, mode).toFixed(2),
