@@ -1,7 +1,6 @@
 import { allTasks, type Track } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
-import type { TaskProgress } from '../../course/workspace/progress.ts'
 import type { Challenge } from '../../rules/grader/challenge.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 
@@ -24,13 +23,4 @@ export async function listChallenges(track: Track): Promise<ListedChallenge[]> {
     }),
   )
   return groups.flatMap((group) => byTask.flat().filter((listed) => listed.group === group))
-}
-
-export type ChallengeStatus = 'unbroken' | 'broken'
-
-export function getChallengeStatus(
-  slug: string,
-  { challenges }: Pick<TaskProgress, 'challenges'> = {},
-): ChallengeStatus {
-  return challenges?.includes(slug) ? 'broken' : 'unbroken'
 }

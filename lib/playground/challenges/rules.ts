@@ -6,8 +6,8 @@ import { advancePlan, applyAction, type LiveAction } from '../../rules/scenarios
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { listActions } from '../play/actions.ts'
-import { createDefaultRequest, listObservedKeys } from '../play/request-defaults.ts'
-import { createTaskPlan, shortenTimestamps } from '../play/setup.ts'
+import { createDefaultRequest } from '../play/request-defaults.ts'
+import { createSetupRequests, createTaskPlan, shortenTimestamps } from '../play/setup.ts'
 
 /** Twice the deadline of most tasks. */
 const defaultRecoveryMs = 10_000
@@ -34,13 +34,10 @@ export function createChallengePlan(grader: Grader, challenge: Challenge): Plan 
       : { count: Object.keys(cluster).length, topology: cluster }
   // In lockstep, the learner can predict each round. Saved attacks depend on those times too.
   const { startSpreadMs: _, ...plan } = createTaskPlan(grader, { ...shape, seed: 1 })
-  const requests = plan.nodes.flatMap((node, index) =>
-    setup.map((body) => ({ at: 0, client: `c${index + 1}`, node, body, isSetup: true })),
-  )
   return {
     ...shortenTimestamps(plan),
     scenario: getScenarioName(challenge),
-    operations: [...plan.operations, ...requests],
+    operations: [...plan.operations, ...createSetupRequests(plan.nodes, setup)],
     latency: { kind: 'constant', ms: latencyMs },
     until: startupMs,
   }
@@ -48,8 +45,7 @@ export function createChallengePlan(grader: Grader, challenge: Challenge): Plan 
 
 /** Fills in the fields that one of the challenge's requests leaves out, for sending it at the end of the plan. */
 export function completeRequest(grader: Grader, plan: Plan, node: string, request: Body): Body {
-  const [key = ''] = listObservedKeys(plan)
-  return { ...createDefaultRequest(grader, plan, { type: request.type, node, key }), ...request }
+  return { ...createDefaultRequest(grader, plan, { type: request.type, node }), ...request }
 }
 
 export const countMoves = ({ faults }: Plan) => faults.length

@@ -21,7 +21,8 @@ export function listObservedKeys({ observe }: Plan): string[] {
 export function createDefaultRequest(
   grader: Grader,
   plan: Plan,
-  { type, node, key }: { type: string; node: string; key: string },
+  // By default it's always the same key, so that two writes conflict.
+  { type, node, key = listObservedKeys(plan)[0] ?? '' }: { type: string; node: string; key?: string },
 ): Body {
   const freshValue = findFreshValue(plan)
   const context: RequestDefaultsContext = {

@@ -31,20 +31,17 @@ const removeProbability = 0.25
 export function listRequests(grader: Grader, plan: Plan, node: string): Body[] {
   const main = getMainRequestType(grader)
   const rank = (type: string) => (type === main ? 0 : type === 'topology' ? 2 : 1)
-  // Always the same key, so that two writes with the defaults conflict.
-  const [key = ''] = listObservedKeys(plan)
   return Object.keys(grader.contract)
     .sort((a, b) => rank(a) - rank(b))
-    .map((type) => createDefaultRequest(grader, plan, { type, node, key }))
+    .map((type) => createDefaultRequest(grader, plan, { type, node }))
 }
 
 /** Gives a new playground something to show, if its task has writes that spread. */
 export function addOpeningWrite(grader: Grader, plan: Plan): Plan {
   const [node = ''] = plan.nodes
-  const [key = ''] = listObservedKeys(plan)
   if (plan.replicas === undefined || plan.replicas.kind === 'membership') return plan
   const type = getMainRequestType(grader)
-  return sendRequest(grader, plan, node, createDefaultRequest(grader, plan, { type, node, key }))
+  return sendRequest(grader, plan, node, createDefaultRequest(grader, plan, { type, node }))
 }
 
 /** The task's other setups that could replace the plan's own. */

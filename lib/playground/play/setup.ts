@@ -3,6 +3,7 @@ import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
 import { getPlaygroundRules } from '../../rules/grader/replica-rules.ts'
 import { startLivePlan, truncatePlan } from '../../rules/scenarios/live-plan.ts'
 import { nodeIds, rectangularGridTopology } from '../../rules/scenarios/topologies.ts'
+import type { Body } from '../../simulator/protocol/message.ts'
 import type { Plan, PlannedOperation, ResourceCaps, Topology } from '../../simulator/trace/plan.ts'
 import { defaultStartSpreadMs } from '../../simulator/trace/start-times.ts'
 
@@ -98,7 +99,9 @@ export function createTaskPlan(
     contract,
     caps: playgroundCaps,
   })
-  return { ...plan, operations: copySetupRequests(featured, nodes) }
+  const setup = featured.operations.filter(({ isSetup, node }) => isSetup && node === featured.nodes[0])
+  const bodies = setup.map(({ body }) => body)
+  return { ...plan, operations: createSetupRequests(nodes, bodies) }
 }
 
 /** Turns a graded run's plan into a live plan that behaves the same, and lifts its caps. */
@@ -115,9 +118,9 @@ function createGrid(count: number) {
   return rectangularGridTopology(count, Math.ceil(Math.sqrt(count)))
 }
 
-function copySetupRequests(featured: Plan, nodes: string[]): PlannedOperation[] {
-  const requests = featured.operations.filter(({ isSetup, node }) => isSetup && node === featured.nodes[0])
+/** Each node gets every request at the start, from a client of its own. */
+export function createSetupRequests(nodes: string[], bodies: Body[]): PlannedOperation[] {
   return nodes.flatMap((node, index) =>
-    requests.map(({ body }) => ({ at: 0, client: `c${index + 1}`, node, body, isSetup: true })),
+    bodies.map((body) => ({ at: 0, client: `c${index + 1}`, node, body, isSetup: true })),
   )
 }

@@ -1,5 +1,5 @@
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { shortenTimestamps } from './setup.ts'
+import { createSetupRequests, shortenTimestamps } from './setup.ts'
 
 /**
  * Gives an attack from an earlier release the cluster that its challenge has now, and returns any other plan as it is.
@@ -11,13 +11,7 @@ export function upgradeAttack(task: string, saved: Plan): Plan {
   const plan = shortenTimestamps(saved)
   if (task !== '3.1' || plan.operations.some(({ isSetup }) => isSetup)) return plan
   // Up to 3.1.0, task 3.1's challenge didn't start with `tree_info`.
-  const setup = plan.nodes.map((node, index) => ({
-    at: 0,
-    client: `c${index + 1}`,
-    node,
-    body: { type: 'tree_info' },
-    isSetup: true,
-  }))
+  const setup = createSetupRequests(plan.nodes, [{ type: 'tree_info' }])
   return { ...plan, operations: [...setup, ...plan.operations] }
 }
 

@@ -1,18 +1,14 @@
-import {
-  type ChallengeStatus,
-  getChallengeStatus,
-  type ListedChallenge,
-} from '../../playground/challenges/list.ts'
+import type { ListedChallenge } from '../../playground/challenges/list.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { justifySimple } from '../format/simple-line.ts'
 import type { TrackEntry } from './track-text.ts'
 
-export type ChallengeEntry = ListedChallenge & { status: ChallengeStatus }
+export type ChallengeEntry = ListedChallenge & { status: 'unbroken' | 'broken' }
 
 export function addStatuses(challenges: ListedChallenge[], entries: TrackEntry[]): ChallengeEntry[] {
   return challenges.map((listed) => {
     const progress = entries.find(({ task }) => task.number === listed.task.number)
-    return { ...listed, status: getChallengeStatus(listed.spec.slug, progress) }
+    return { ...listed, status: progress?.challenges?.includes(listed.spec.slug) ? 'broken' : 'unbroken' }
   })
 }
 
