@@ -1,12 +1,14 @@
 // Releases up to 3.2.3 had no `.workbench/passed/`. The programs that passed in them are in their saved results.
 
 import { existsSync } from 'node:fs'
+import { basename } from 'node:path'
 import type { z } from 'zod'
 import { ignoreUserError } from '../common/user-error.ts'
 import { listRunIds, readRun } from '../course/workspace/runs.ts'
 import { getResultKey, type Workspace } from '../course/workspace/workspace.ts'
+import type { Bundle } from '../runtime/program/source-location.ts'
 import { getPassedPath, keepPassedProgram } from './passed-programs.ts'
-import { listMappedSources, type SourceFile } from './program-snapshot.ts'
+import { isInPackage, type SourceFile } from './program-snapshot.ts'
 import type { savedResultSchema } from './saved-run-schemas.ts'
 
 /**
@@ -29,4 +31,15 @@ export function readSavedPass(workspace: Workspace, task: string): SourceFile[] 
   >
   const isPass = report?.task === task && report.verdict === 'passed' && !report.isStub
   return isPass && run?.build ? listMappedSources(report.file, run.build.sourceMap) : []
+}
+
+/** The learner's files in a source map, which lacks Go files and files that have only types. */
+function listMappedSources(file: string, { sources, sourcesContent }: Bundle['sourceMap']): SourceFile[] {
+  const isGenerated = ({ path, text }: SourceFile) =>
+    /^([\w-]+:|<)/.test(path) || text.endsWith('__exported(program)')
+  const isMain = ({ path }: SourceFile) => Number(path === basename(file))
+  return sources
+    .map((path, index) => ({ path, text: sourcesContent[index] ?? '' }))
+    .filter((source) => !isGenerated(source) && !isInPackage(source.path))
+    .sort((a, b) => isMain(b) - isMain(a))
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { UserError } from '../../common/user-error.ts'
 
 /** Runs `action`, converting file system errors that the user can fix into UserErrors. Rethrows all others. */
@@ -27,6 +27,11 @@ export function readIfExists(path: string): Buffer | undefined {
     if (getErrorCode(error) === 'ENOENT') return undefined
     throw toDiskError(error, path) ?? error
   }
+}
+
+/** Returns undefined for anything but a readable file. Reading a pipe could block forever. */
+export function readRegularFile(path: string): Buffer | undefined {
+  return ignoreDiskError(() => (statSync(path).isFile() ? readFileSync(path) : undefined))
 }
 
 /** Returns undefined unless the user can fix the error. */
