@@ -1,5 +1,6 @@
 import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { maxSourceBytes } from '../../common/source-size.ts'
 import { ignoreUserError } from '../../common/user-error.ts'
 import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
 import { allTasks, type Track } from '../track/load.ts'
@@ -83,8 +84,10 @@ function listStubFiles(workspace: Workspace, track: Track, language: Language): 
 /** Whether the task's current program is an untouched stub that differs from the current stub. */
 export function hasOutdatedStub(workspace: Workspace, task: Task): boolean {
   const path = findProgramFile(workspace, task)
-  const isOutdated = (): boolean =>
-    lstatSync(path).isFile() && isOutdatedStub(readFileSync(path, 'utf8'), task)
+  const isOutdated = (): boolean => {
+    const stats = lstatSync(path)
+    return stats.isFile() && stats.size <= maxSourceBytes && isOutdatedStub(readFileSync(path, 'utf8'), task)
+  }
   return ignoreDiskError(isOutdated) ?? false
 }
 

@@ -2,9 +2,10 @@
  * A task can have several programs: its file in each language, and any Go file that the learner has graded for it. The
  * current one is whichever they last edited, graded or chose. It's derived from the journal and the files' times.
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join, relative, resolve, sep } from 'node:path'
+import { maxSourceBytes } from '../../common/source-size.ts'
 import { ignoreUserError } from '../../common/user-error.ts'
 import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
 import { isUntouchedStub } from '../track/stubs.ts'
@@ -51,7 +52,7 @@ function readFileTime(file: string): number {
 }
 
 function hashFile(file: string): string {
-  return createHash('sha256').update(readFileSync(file)).digest('hex').slice(0, 8)
+  return hash('sha256', readFileSync(file)).slice(0, 8)
 }
 
 function isStarted(file: string, task: Task): boolean {
@@ -138,7 +139,8 @@ export function readEditTime(file: string, task: Task): number | undefined {
     if (stats === undefined) return undefined
     // Reading a pipe could block forever.
     if (!stats.isFile()) throw createNotAFileError(file)
-    return isUntouchedStub(readFileSync(file, 'utf8'), task) ? undefined : stats.mtimeMs
+    const isStub = stats.size <= maxSourceBytes && isUntouchedStub(readFileSync(file, 'utf8'), task)
+    return isStub ? undefined : stats.mtimeMs
   })
 }
 

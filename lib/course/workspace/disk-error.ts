@@ -20,8 +20,17 @@ export function ignoreDiskError<T>(action: () => T): T | undefined {
   }
 }
 
+/** Room for two million entries in a journal, and for any saved run or page. */
+export const maxSavedFileBytes = 256 * 2 ** 20
+
+/** Reads a file that the workbench saved. */
 export function readIfExists(path: string): Buffer | undefined {
   try {
+    if (statSync(path).size > maxSavedFileBytes)
+      throw new UserError(
+        'saved-file-too-large',
+        `${path} is larger than the limit of ${maxSavedFileBytes / 2 ** 20} MB. Move it away, and try again.`,
+      )
     return readFileSync(path)
   } catch (error) {
     if (getErrorCode(error) === 'ENOENT') return undefined

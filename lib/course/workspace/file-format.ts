@@ -1,5 +1,7 @@
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { basename } from 'node:path'
+import { UserError } from '../../common/user-error.ts'
+import { ignoreDiskError, readRegularFile } from './disk-error.ts'
 
 export type FileFormat =
   | { kind: 'binary'; system: 'Linux' | 'macOS' | 'Windows'; isGo: boolean; detectsRaces: boolean }
@@ -23,7 +25,7 @@ const goRaceSetting = '\nbuild\t-race=true\n'
 
 /** Identifies a program by its content. A missing or unreadable file is `other`. */
 export function readFileFormat(file: string): FileFormat {
-  const content = readRegularFile(file)
+  const content = readExecutable(file)
   const head = content.toString('hex', 0, 8)
   // A Java class file starts like a universal Mach-O file.
   const [, system] = magicNumbers.find(([magic]) => head.startsWith(magic) && !file.endsWith('.class')) ?? []
@@ -60,11 +62,15 @@ function parseShebang(line: string): string[] {
   return needsEnv ? [program, ...command] : command
 }
 
-function readRegularFile(file: string): Buffer {
-  try {
-    // Reading a pipe could block forever.
-    return statSync(file).isFile() ? readFileSync(file) : Buffer.alloc(0)
-  } catch {
-    return Buffer.alloc(0)
-  }
+/** Several times the size of a program that embeds its runtime, as Bun's and GraalVM's do. */
+const maxExecutableMb = 500
+
+/** A missing or unreadable file has no bytes. Throws a UserError if the file is too large. */
+export function readExecutable(file: string): Buffer {
+  if ((ignoreDiskError(() => statSync(file).size) ?? 0) > maxExecutableMb * 2 ** 20)
+    throw new UserError(
+      'executable-too-large',
+      `${file} is too large: an executable can have at most ${maxExecutableMb} MB. Strip it, or start it from a shell script.`,
+    )
+  return readRegularFile(file) ?? Buffer.alloc(0)
 }

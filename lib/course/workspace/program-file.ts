@@ -1,10 +1,11 @@
-import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs'
+import { accessSync, constants, readFileSync, statSync } from 'node:fs'
 import { extname } from 'node:path'
+import { describeOversizedSource } from '../../common/source-size.ts'
 import { UserError } from '../../common/user-error.ts'
 import { getErrorCode, toDiskError } from './disk-error.ts'
 import { readFileFormat } from './file-format.ts'
 import { describeFolder, findGoMainFiles } from './folder-advice.ts'
-import { listProgramSources, maxSourceBytes } from './program-sources.ts'
+import { listProgramSources } from './program-sources.ts'
 
 /** Throws a UserError unless `file` is a readable, nonempty source file, and neither it nor a file that it imports is too large. */
 export function checkProgramFile(file: string, adviceIfMissing = 'Check the path.'): void {
@@ -15,7 +16,7 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
     if (!stats.isFile()) throw new UserError('not-a-file', `${file} is a pipe or device. Use a regular file.`)
     accessSync(file, constants.R_OK)
     const isSource = extensions.includes(extname(file).toLowerCase())
-    if (isSource) for (const source of listProgramSources(file)) checkSize(source)
+    if (isSource) for (const source of listProgramSources(file)) checkSourceSize(source)
     const format = readFileFormat(file)
     // Running it anyway would surprise users who rely on the sandbox.
     if (format.kind === 'binary' && format.isGo)
@@ -28,6 +29,11 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
       throw new UserError(
         'not-a-program',
         `${file} must end in .ts, .js or .go. To run an executable, use \`grade --bin\`.`,
+      )
+    if (/\.go$/i.test(file) && !file.endsWith('.go'))
+      throw new UserError(
+        'not-a-program',
+        `Go reads only files that end in a lowercase .go, so rename ${file}.`,
       )
     if (readFileSync(file, 'utf8').trim() === '') throw new UserError('empty-file', `${file} is empty.`)
   } catch (error) {
@@ -45,13 +51,9 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
   }
 }
 
-function checkSize(file: string): void {
-  // The build reports an import that can't be read.
-  if (!existsSync(file) || statSync(file).size <= maxSourceBytes) return
-  throw new UserError(
-    'source-too-large',
-    `${file} is too large: a source file can have at most ${maxSourceBytes / 2 ** 20} MB. Remove generated code or data from it.`,
-  )
+export function checkSourceSize(file: string): void {
+  const message = describeOversizedSource(file)
+  if (message !== undefined) throw new UserError('source-too-large', message)
 }
 
 /** If `path` is a folder in which exactly one Go file defines `main`, returns that file. Otherwise returns `path`. */

@@ -1,10 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { maxSourceBytes } from '../../common/source-size.ts'
 import { getImportBase, isRelativeImport, listImportPaths } from './import-paths.ts'
 import { listAncestors, resolveLinks } from './paths.ts'
-
-/** Over a hundred times a long solution. Building takes about twenty times a file's size in memory. */
-export const maxSourceBytes = 4 * 2 ** 20
 
 /** Lists the paths that a program's build depends on, including those where a missing import could appear. */
 export function listProgramSources(file: string): string[] {

@@ -15,7 +15,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
-import { withDiskErrors } from './disk-error.ts'
+import { maxSavedFileBytes, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 
 /** Writes a generated file. An existing file is replaced only if it contains `marker`, which identifies it as ours. */
@@ -32,10 +32,10 @@ export function writeGeneratedFile(file: string, text: string, marker: string): 
 }
 
 export function isGeneratedFile(file: string, marker: string): boolean {
-  return withDiskErrors(
-    file,
-    () => existsSync(file) && statSync(file).isFile() && readFileSync(file).includes(marker),
-  )
+  return withDiskErrors(file, () => {
+    const stats = existsSync(file) ? statSync(file) : undefined
+    return stats?.isFile() === true && stats.size <= maxSavedFileBytes && readFileSync(file).includes(marker)
+  })
 }
 
 /** Follows symlinks and preserves the mode and owner. A failed write leaves the old contents in place. */

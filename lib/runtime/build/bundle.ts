@@ -4,6 +4,7 @@ import { createRequire, isBuiltin } from 'node:module'
 import path from 'node:path'
 import { unescape as decodePath } from 'node:querystring'
 import type { Message as BuildMessage, BuildOptions, Loader, Plugin } from 'esbuild'
+import { describeOversizedSource } from '../../common/source-size.ts'
 import { markRealms, mayKeepGlobalState, removeRealmMark } from '../program/global-state.ts'
 import { builtInModuleNames, commonModuleNames } from '../program/node-js-names.ts'
 import { findRuntimeOfImport } from '../program/other-runtimes.ts'
@@ -29,11 +30,9 @@ export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
  * like a Maelstrom node, is bundled for the Node.js shim.
  */
 export async function bundleProgram(file: string, confinement?: Confinement): Promise<BundleResult> {
+  const oversized = describeOversizedSource(file)
+  if (oversized !== undefined) return { kind: 'build-error', error: { message: oversized } }
   if (file.endsWith('.go')) return (await import('./go-build.ts')).buildGo(file)
-  if (/\.go$/i.test(file)) {
-    const reason = 'Go reads only files that end in a lowercase .go, so rename it'
-    return { kind: 'build-error', error: await createBuildError(undefined, reason, file) }
-  }
   const bundleForNodeApi = (define = {}) =>
     bundleWith(
       file,

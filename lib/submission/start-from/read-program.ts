@@ -6,6 +6,7 @@ import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
 import { createNotAFileError, withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isInside, resolveLinks } from '../../course/workspace/paths.ts'
+import { checkSourceSize } from '../../course/workspace/program-file.ts'
 import { listProgramSources } from '../../course/workspace/program-sources.ts'
 import { findModuleRoot } from '../../runtime/build/go-build.ts'
 import type { GoPackage } from './merge-go-stub.ts'
@@ -45,6 +46,7 @@ function readSource(file: string, task: Task): string {
   const bytes = withDiskErrors(file, () => {
     // Reading a pipe could block forever.
     if (!statSync(file).isFile()) throw createNotAFileError(file)
+    checkSourceSize(file)
     return readFileSync(file)
   })
   // Without a byte order mark, ASCII text in UTF-16 is valid UTF-8 with zero bytes.

@@ -1,9 +1,9 @@
 // Writes the files that Moodle's "Upload grading worksheet" takes.
 import { hash } from 'node:crypto'
-import { existsSync, readFileSync, renameSync } from 'node:fs'
+import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { sum } from '../../../../common/collections.ts'
-import { withDiskErrors } from '../../../../course/workspace/disk-error.ts'
+import { readIfExists, withDiskErrors } from '../../../../course/workspace/disk-error.ts'
 import { defaultPoints, type GradebookRow } from '../../gradebook/gradebook.ts'
 import type { ClassManifest, Worksheet } from '../../records/records.ts'
 import { listMoodleFiles, type ReportFolder } from '../../report-folder.ts'
@@ -86,11 +86,9 @@ function setAsideEdited(
   checksums: (string | undefined)[],
 ): string | undefined {
   const path = join(folder.path, file)
-  if (!existsSync(path)) return undefined
-  const checksum = hash(
-    'sha256',
-    withDiskErrors(path, () => readFileSync(path)),
-  )
+  const bytes = readIfExists(path)
+  if (bytes === undefined) return undefined
+  const checksum = hash('sha256', bytes)
   if (checksums.includes(checksum)) return undefined
   const copy = `edited-${checksum.slice(0, 8)}-${file}`
   withDiskErrors(path, () => renameSync(path, join(folder.path, copy)))

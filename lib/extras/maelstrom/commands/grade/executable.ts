@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { reportOnInterrupt } from '../../../../cli/commands/grade/interruption.ts'
 import { noteUnrecordedPass } from '../../../../cli/commands/grade/record.ts'
@@ -11,6 +11,7 @@ import { UserError } from '../../../../common/user-error.ts'
 import { defaultSeed } from '../../../../course/track/default-seed.ts'
 import { resolveTask } from '../../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../../course/track/root.ts'
+import { readExecutable } from '../../../../course/workspace/file-format.ts'
 import { checkProgramFile, resolveGoMainFile } from '../../../../course/workspace/program-file.ts'
 import type { GradeEvent } from '../../../../report/grade-event.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
@@ -80,6 +81,6 @@ function identifyProgram({ program, args, cwd }: SpawnCommand, source: string | 
     source ??
     args.map((arg) => resolve(cwd, arg)).find((path) => existsSync(path) && statSync(path).isFile()) ??
     program
-  const code = createHash('sha256').update(readFileSync(file)).update(JSON.stringify(args)).digest('hex')
+  const code = createHash('sha256').update(readExecutable(file)).update(JSON.stringify(args)).digest('hex')
   return { file, bundled: { kind: 'built' as const, bundle: { file, code, sourceMap: emptySourceMap } } }
 }
