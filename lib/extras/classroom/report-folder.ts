@@ -9,9 +9,8 @@ import { gradebookFile } from './gradebook/columns.ts'
 import { type AttemptHistory, withholdZero } from './gradebook/policy.ts'
 import { TypedCells, typedCellsSchema } from './gradebook/typed-cells.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
-import { readBounded } from './isolation/files.ts'
-import { hasSameContents } from './records/attempt-files.ts'
-import { getAttemptName } from './records/attempt-name.ts'
+import { checkFileSize, readBounded } from './isolation/files.ts'
+import { getAttemptName, hasSameContents } from './records/attempt-files.ts'
 import {
   type AttemptFile,
   attemptFileName,
@@ -29,7 +28,7 @@ export const manifestFile = 'class.json'
 export const transientPrefix = '.workbench-'
 const typedCellsFile = 'typed-grades.json'
 const summaryFiles = ['index.html', gradebookFile, 'grades.csv', 'attempts.csv', 'skipped.csv', 'junit.xml']
-const maxJsonBytes = 256 * 2 ** 20
+const maxJsonMb = 256
 
 /** A browser takes too long to lay out a results table with many more rows than this. */
 export const maxLearnersPerPage = 500
@@ -183,11 +182,12 @@ export class ReportFolder {
     this.write(typedCellsFile, JSON.stringify({ format: reportFormat, cells }))
   }
 
-  /** Returns undefined unless the file holds JSON. Throws a UserError if its format is newer than ours. */
+  /** Returns undefined unless the file holds JSON. Throws a UserError if it's too large, or its format is newer than ours. */
   #load(name: string): { text: string; data: unknown } | undefined {
     const path = join(this.path, name)
+    checkFileSize(path, maxJsonMb, 'Split the class, and grade each part into a new folder with --report.')
     try {
-      const text = readBounded(path, maxJsonBytes).toString()
+      const text = readBounded(path, maxJsonMb * 2 ** 20).toString()
       return { text, data: upgradeReportFile(JSON.parse(text), path) }
     } catch (error) {
       if (error instanceof UserError) throw error

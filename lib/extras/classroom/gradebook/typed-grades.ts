@@ -1,4 +1,4 @@
-import { getAttemptName } from '../records/attempt-name.ts'
+import { getAttemptName } from '../records/attempt-files.ts'
 import type { ClassAttempt, ClassTask } from '../records/records.ts'
 import { awardPoints, defaultPoints, type GradebookRow } from './gradebook.ts'
 import { type TypedGrade, toStanding } from './overview.ts'

@@ -191,12 +191,7 @@ export class Inventory {
 /** Only tools write to these folders, and many hold other people's programs. */
 const toolFolder = /\/(\.git|\.venv|\.yarn|\.workbench\/(link|runs|tmp|types)|node_modules\/[^/]+)$/
 
-/** Lists a folder in byte order, so that every machine sees the same class. */
-export function listFolder(folder: Buffer): { name: string; location: Buffer }[] {
-  return locateNames(folder, readdirSync(folder, 'buffer').sort(Buffer.compare))
-}
-
-function locateNames(folder: Buffer, names: Buffer[]) {
+export function locateNames(folder: Buffer, names: Buffer[]) {
   return names.map((name) => ({
     name: formatFileName(name),
     location: Buffer.concat([folder, Buffer.from(sep), name]),

@@ -1,7 +1,9 @@
 import { isUtf8 } from 'node:buffer'
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
+import { UserError } from '../../../common/user-error.ts'
 import { withDiskErrors } from '../../../course/workspace/disk-error.ts'
+import { listBounded } from '../isolation/files.ts'
 import type { ClassEntry } from '../records/records.ts'
 import type { SkippedFile } from '../records/skipped.ts'
 import { describeUnsupported } from '../records/unsupported.ts'
@@ -21,7 +23,7 @@ import {
   Inventory,
   isProgram,
   isZip,
-  listFolder,
+  locateNames,
   stripExtension,
 } from './inventory.ts'
 import { assignUniqueNames, describeAmbiguity } from './learners.ts'
@@ -111,7 +113,13 @@ export function readRoster(
 
 function listTopLevel(folder: string, layout: FolderLayout): { name: string; location: Buffer }[] {
   const location = Buffer.from(folder)
-  return layout === 'class' ? listFolder(location) : [{ name: 'submission', location }]
+  if (layout === 'submission') return [{ name: 'submission', location }]
+  const names = listBounded(location, 100_000)
+  if (names) return locateNames(location, names)
+  throw new UserError(
+    'input-too-large',
+    `${folder} has more than the limit of 100,000 files and folders. Give each learner one folder, or split the class.`,
+  )
 }
 
 /** Lists one learner's files. Loose files and archives are unpacked into `tempFolder`, which must be a real path. */

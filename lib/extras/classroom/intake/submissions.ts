@@ -3,6 +3,7 @@ import { groupBy } from '../../../common/collections.ts'
 import { getLanguage } from '../../../course/track/languages.ts'
 import { allTasks, type Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
+import { submissionLimitsText } from '../isolation/files.ts'
 import type { ClassAttempt } from '../records/records.ts'
 import { limitSkipped, mayHideProgram, type SkippedFile, shortenPath } from '../records/skipped.ts'
 import { describeUnsupported } from '../records/unsupported.ts'
@@ -261,8 +262,9 @@ function describeUnread({ path, reason }: SkippedFile): string {
     reason === 'not-found'
       ? 'Correct its path in the --map file'
       : "Replace it with the program's source files"
+  const limits = reason === 'too-large' ? `The limits are ${submissionLimitsText}. ` : ''
   return (
-    `${shortenPath(path)} was skipped (${reason}), and may hold the program for this task. ` +
+    `${shortenPath(path)} was skipped (${reason}), and may hold the program for this task. ${limits}` +
     `${advice}, and grade again.`
   )
 }

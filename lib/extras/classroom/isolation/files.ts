@@ -1,11 +1,18 @@
 import { opendirSync, type PathLike, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { formatNumber } from '../../../common/format.ts'
+import { UserError } from '../../../common/user-error.ts'
+import { ignoreDiskError } from '../../../course/workspace/disk-error.ts'
 
 /** Limits on one learner's submission. */
 export const submissionLimits = { fileBytes: 4 * 2 ** 20, totalBytes: 64 * 2 ** 20, files: 10_000 }
 
 const maxPathLength = 512
 const maxPathDepth = 32
+
+export const submissionLimitsText =
+  `${submissionLimits.fileBytes / 2 ** 20} MB for a file, ${submissionLimits.totalBytes / 2 ** 20} MB in total, ` +
+  `${formatNumber(submissionLimits.files)} files, and paths of ${maxPathLength} characters and ${maxPathDepth} levels`
 
 /** For a path inside a submission. Every operation on a file takes longer with each folder above it. */
 export function isPathTooLong(relativePath: string): boolean {
@@ -27,6 +34,12 @@ export function readBounded(file: PathLike, maxBytes = submissionLimits.fileByte
   if (!stats.isFile()) throw new Error('not a regular file')
   if (stats.size > maxBytes) throw new Error(`larger than ${maxBytes / 2 ** 20} MB`)
   return hidePath(() => readFileSync(file))
+}
+
+/** For the teacher's own files. Throws a UserError if `file` exists and is too large. */
+export function checkFileSize(file: string, maxMb: number, advice: string): void {
+  if ((ignoreDiskError(() => statSync(file).size) ?? 0) > maxMb * 2 ** 20)
+    throw new UserError('input-too-large', `${file} is larger than the limit of ${maxMb} MB. ${advice}`)
 }
 
 /** Returns a folder's names in byte order, or undefined as soon as there are more than `maxCount`. Throws if it's unreadable. */

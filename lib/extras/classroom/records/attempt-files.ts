@@ -66,6 +66,11 @@ export function isSameProgram(a: ClassAttempt, b: ClassAttempt): boolean {
   )
 }
 
+/** Grading the same files from the same folder with the same seed is the same attempt, so repeating a run adds none. */
+export function getAttemptName(key: Pick<ClassAttempt, 'task' | 'source' | 'filesHash' | 'seed'>): string {
+  return `${key.task}_${hashJson([key.source, key.filesHash, key.seed]).slice(0, 20)}.json`
+}
+
 /** On macOS and Windows, an import may spell a file's name differently. */
 const normalizeName = (name: string) => name.replaceAll('\\', '/').normalize().toLowerCase()
 const hashJson = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('hex')

@@ -15,7 +15,7 @@ export function parseShard(text: string): Shard {
   if (part >= 1 && part <= of) return { part, of }
   throw new UserError(
     'no-shard',
-    `"${text}" isn't a shard. Shards count from 1: for the third of eight, use --shard 3/8.`,
+    `"${text}" isn't a shard. Shards count from 1, up to 9999: for the third of eight, use --shard 3/8.`,
   )
 }
 

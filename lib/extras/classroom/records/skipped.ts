@@ -1,3 +1,4 @@
+import { submissionLimitsText } from '../isolation/files.ts'
 import { isDocument } from './unsupported.ts'
 
 /** Why a file wasn't graded, ordered from most to least likely to need the teacher's attention. */
@@ -5,7 +6,7 @@ export const skipReasonText = {
   'not-found': 'named by --map, but not a regular file in the class folder',
   unplaced: "needs attention: may be a task's program, but wasn't graded",
   unreadable: "can't be read",
-  'too-large': 'over the limit on file size, total size or number of files',
+  'too-large': `over a limit: ${submissionLimitsText}`,
   'bad-archive': 'the zip is corrupt, encrypted or too large, or has unsafe paths or too many entries',
   symlink: 'a symbolic link',
   'special-file': 'not a regular file',

@@ -6,7 +6,9 @@ import { UserError } from '../../../../common/user-error.ts'
 import { loadTrack } from '../../../../course/track/load.ts'
 import { requireTask } from '../../../../course/track/resolve-task.ts'
 import { formatPath, pluralize, sanitize } from '../../../../render/format/text.ts'
+import { gradebookFile } from '../../gradebook/columns.ts'
 import { parsePoints } from '../../gradebook/gradebook.ts'
+import { checkCsvSize } from '../../intake/csv.ts'
 import { listPhantoms } from '../../intake/export-names.ts'
 import { listLookalikes } from '../../intake/lookalikes.ts'
 import { readWorksheet } from '../../intake/worksheet.ts'
@@ -39,6 +41,7 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   const track = loadTrack()
   const points = parsePoints(pointValues, (name) => requireTask(track, name, cwd))
   const shards = args.map((name) => new ReportFolder(resolveSymlinks(resolve(cwd, name))))
+  for (const { path } of shards) checkCsvSize(join(path, gradebookFile))
   const sheets = worksheets.map((file) => readWorksheet(resolve(cwd, file)))
   const report = await openReport(context, reportName)
   const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, keepEdits)
@@ -66,8 +69,9 @@ function openReport(
   name = 'class-report',
 ): Promise<ReportFolder> {
   const path = resolveSymlinks(resolve(cwd, name))
-  // Taking the lock changes the folder, so a report in a newer format is rejected first.
+  // Taking the lock changes the folder, so a report that is too large or in a newer format is rejected first.
   new ReportFolder(path).readManifest()
+  checkCsvSize(join(path, gradebookFile))
   const onWait = () =>
     notify(`Waiting for another run's lock on ${formatPath(path, cwd)}. Press Ctrl-C to cancel.`)
   return lockReport(path, { signal, onWait, onExit })
