@@ -56,6 +56,8 @@ const scripts = {
   'property.js': toScript('const a = node.nodeIDs'),
   'variable.mjs': 'export default () => { const seen = 1; return sen }',
   'stdio.cjs': "require('readline'); total = 1; const seen = new Set(); console.log(total, seen.lenght)",
+  'global.js': "import './setup.JS'\nexport default () => total",
+  'setup.JS': 'globalThis.total = 1',
   'working.js': toScript(`/** @typedef {{ type: string }} Message */
 const f = (/** @type {Message} */ message) => message.topology
 const state = { count: 0 }; state.extra = 1; state.extra
@@ -109,6 +111,7 @@ it.each([
   ['property.js', ['nodeIDs']],
   ['variable.mjs', ['sen']],
   ['stdio.cjs', ['lenght']],
+  ['global.js', []],
   ['working.js', []],
 ])('checks the JavaScript in %s', async (name, names) => {
   expect(hasErrors(join(folder, name))).toBe(true)

@@ -15,6 +15,7 @@ export async function checkNames(
   { task, file }: { task: string; file: string },
   signal: AbortSignal,
 ): Promise<CompilerFindings | undefined> {
+  // The compiler rejects an extension that isn't lowercase.
   if (!/\.[cm]?[jt]s$/.test(file)) return undefined
   const timeout = new AbortController()
   const timer = setTimeout(() => timeout.abort(), timeoutMs)

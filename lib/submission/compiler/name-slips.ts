@@ -107,7 +107,7 @@ function findNearestName(name: string, owner: string, message: string): string |
 function listSources({ file, sourceMap }: Bundle) {
   const folder = resolveLinks(dirname(file))
   return sourceMap.sources.flatMap((name, index) => {
-    if (!/\.[cm]?[jt]s$/.test(name) || findPackageName(name)) return []
+    if (!/\.[cm]?[jt]s$/i.test(name) || findPackageName(name)) return []
     const text = sourceMap.sourcesContent[index] ?? ''
     return { file: resolve(folder, name), text, uses: listNameUses(text) }
   })

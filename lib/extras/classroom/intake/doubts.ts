@@ -59,7 +59,7 @@ export function describeUnreadUpload(
   const oversized = skipped.filter(({ reason }) => reason === 'too-large')
   const uploads = [...files, ...oversized.map(({ path }) => ({ path, name: posix.basename(path) }))]
   // `assignRoles` has already searched Markdown for a program.
-  const documents = uploads.filter(({ name }) => isDocument(name) && !name.endsWith('.md'))
+  const documents = uploads.filter(({ name }) => isDocument(name) && !/\.md$/i.test(name))
   const named = documents.find((file) => listNamedTasks(file, track).includes(task))
   if (hasCode && !named) return undefined
   const advice = `Add the program as ${task.number}.ts and grade again. In a class, the teacher can also grade it by hand.`

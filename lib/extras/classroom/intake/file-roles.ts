@@ -25,7 +25,7 @@ export function assignRoles(
     const { name } = file
     if (isZip(name) || (!isSetAside && describeUnsupported(name))) return true
     const isNamed = matchTask(restoreName(name), track) !== undefined
-    if (isDocument(name)) return isNamed && name.endsWith('.md') && reader.inspect(file).handlesMessages
+    if (isDocument(name)) return isNamed && /\.md$/i.test(name) && reader.inspect(file).handlesMessages
     if (reader.inspect(file).isEmpty || isTooling(file, reader)) return false
     if (!isSetAside && isProgram(name)) return true
     return isNamed || reader.inspect(file).handlesMessages

@@ -49,6 +49,8 @@ export function describeUnsupported(name: string): string | undefined {
     )
   if (/\.([cm]?[jt]s|go)\.txt$/i.test(name))
     return 'has an extra .txt at the end of its name. Rename it, and grade again.'
+  if (extension === 'go' && !name.endsWith('.go'))
+    return 'must end in a lowercase .go for Go to read it. Rename it, and grade again.'
   if (/(_\d+_(text|link)|onlinetext)\.html$/i.test(name))
     return 'is a text or link submission. Programs must be uploaded as files.'
   const language = languages.get(extension)

@@ -151,7 +151,7 @@ export class Subprocess {
 }
 
 function describeEarlyExit(args: string[]): string {
-  return args.some((arg) => /\.[mc]?[jt]s$/.test(arg))
+  return args.some((arg) => /\.[mc]?[jt]s$/i.test(arg))
     ? '. A node must keep reading messages from stdin. ' +
         'A program that exports a function needs the simulator: use `grade --file`, or `test` without --real'
     : '. A node must keep running, read messages from stdin and reply on stdout'

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
+import { extname, join, relative } from 'node:path'
 import { formatBinOption } from '../../../common/bin-option.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
@@ -154,6 +154,8 @@ async function buildSource(file: string, context: Pick<TestContext, 'onExit'>): 
   const { build } = await import('esbuild')
   await build({
     entryPoints: [file],
+    // esbuild recognizes only lowercase extensions.
+    loader: { [extname(file)]: /ts$/i.test(file) ? 'ts' : 'js' },
     outfile,
     bundle: true,
     platform: 'node',

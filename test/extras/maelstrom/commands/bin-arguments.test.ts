@@ -2,12 +2,14 @@ import { expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 
-const cwd = createTempDir({
-  'echo.cjs': `if (!process.execArgv.includes('--no-warnings')) process.exit(1)
-    require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+const echo = `require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
       const { src, dest, body } = JSON.parse(line)
       console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo } }))
-    })`,
+    })`
+const cwd = createTempDir({
+  'echo.cjs': `if (!process.execArgv.includes('--no-warnings')) process.exit(1); ${echo}`,
+  'ECHO.TS': `const unused: number = 1; ${echo}`,
+  'main.GO': 'package main',
   'view.jsx': '#!/usr/bin/env node\n',
 })
 const test = 'test -w echo --node-count 1 --time-limit 1 --json'
@@ -23,7 +25,13 @@ it.concurrent.each(['--bin node -- --no-warnings echo.cjs', '--bin -- node --no-
   },
 )
 
+it('runs a source file in real time whatever the case of its extension', async () => {
+  const { stdout } = await runWorkbench(`${test} --real --bin ECHO.TS`, { cwd })
+  expect(JSON.parse(stdout).ops.ok).toBeGreaterThan(0)
+})
+
 it.each([
+  [`${test} --real --bin main.GO`, 'lowercase'],
   [`${test} --bin node --no-warnings echo.cjs`, 'flags go after --'],
   ['grade 0.1 --bin node --no-warnings echo.cjs --no-color', 'flags go after --'],
   [`${test} --bin echo.cjs foo`, 'add --real'],
