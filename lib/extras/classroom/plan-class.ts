@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
+import { groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
 import { defaultSeed } from '../../course/track/default-seed.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
@@ -58,8 +59,9 @@ export async function planClass(
   if (shard !== undefined) checkShardOptions(options)
   const previous = report.readManifest()
   const roster = readRoster(folder, report.path, options.layout, previous?.entries, options.naming)
-  addMappedLearners(roster, options.mapping)
-  const opener = new LearnerOpener(roster, options.mapping, folder, tempFolder)
+  const mapping = respellLearners(options.mapping, roster)
+  addMappedLearners(roster, mapping)
+  const opener = new LearnerOpener(roster, mapping, folder, tempFolder)
   if (roster.learners.length === 0)
     throw new UserError(
       'no-learners',
@@ -93,6 +95,15 @@ export async function planClass(
         selectSubmissions(await opener.open(learner), tasks, track, { acceptsAnyName, reportTasks }),
     })),
   }
+}
+
+/** A typed or pasted name can differ invisibly from a folder's, as in how an accent or a space is encoded. */
+function respellLearners(mapping: MappingRow[], { learners }: Roster): MappingRow[] {
+  const byName = groupBy(learners, ({ name }) => name.normalize('NFKC'))
+  return mapping.map((row) => {
+    const [match, rival] = byName.get(row.learner.normalize('NFKC')) ?? []
+    return match && !rival ? { ...row, learner: match.name } : row
+  })
 }
 
 function addMappedLearners({ learners }: Roster, mapping: MappingRow[]): void {

@@ -34,6 +34,11 @@ it.each([
   ])
 })
 
+it('finds the date of a grade under a heading with full-width parentheses', () => {
+  const text = 'Identifier,Email address,Grade,Last modified （grade）\nParticipant 1,a@x,,Monday'
+  expect(readWorksheet(save(text)).participants[0]?.modified).toBe('Monday')
+})
+
 it.each([
   ['', "it's empty"],
   ['Identifier,Email address\n,\n', 'it lists no learners'],

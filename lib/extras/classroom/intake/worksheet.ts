@@ -71,7 +71,7 @@ type ImportColumns = Pick<Worksheet, 'headings'> & { modifiedColumn: number }
 
 /** Finds the columns that Moodle's importer needs. In many languages, the date's heading ends with the grade's, in parentheses. */
 function findImportColumns(cells: string[], idColumn: number): ImportColumns {
-  const lowered = cells.map((cell) => cell.toLowerCase())
+  const lowered = cells.map((cell) => cell.normalize('NFKC').toLowerCase())
   if (lowered[idColumn] === 'identifier' && lowered.includes('grade'))
     return {
       headings: ['Identifier', 'Grade', 'Last modified (grade)'],
