@@ -92,6 +92,7 @@ function readText(path: string): string {
 }
 
 function parseJson(path: string, text: string): unknown {
+  if (text.includes('\0')) throw createInvalidPlanError(path, "it isn't UTF-8 text, and may be UTF-16")
   try {
     return JSON.parse(text)
   } catch (error) {

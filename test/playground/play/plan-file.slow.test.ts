@@ -50,6 +50,7 @@ describe('an invalid plan file', () => {
   it.each([
     ['invalid JSON', valid.slice(0, 50)],
     ["isn't UTF-8", Buffer.from(withRequest('{"type":"add","value":"café"}'), 'latin1')],
+    ['may be UTF-16', Buffer.from(valid, 'utf16le')],
     ['expected object, but got null', 'null'],
     ['format: ', '{"name":"a package"}'],
     ['version: expected 1, but got 0', valid.replace('"version": 1', '"version": 0')],

@@ -114,6 +114,7 @@ describe("Maelstrom's options", () => {
     [`${echo} --nodes n1,n1`, 'bad-nodes'],
     [`${echo} --nodes-file missing`, 'no-file'],
     [`${echo} --nodes-file huge.txt`, /larger than 64 KB/],
+    [`${echo} --nodes-file utf16.txt`, /isn't UTF-8/],
     ['play --nodes 0', /from 1 to 100\./],
     ['play --nodes 101', /from 1 to 100\./],
     ['play --nodes 2.5', /from 1 to 100\./],

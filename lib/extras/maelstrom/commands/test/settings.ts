@@ -50,6 +50,8 @@ function parseNodeIds(
 ): string[] | undefined {
   if (nodesFile === undefined && nodeList === undefined && nodeId.length === 0) return undefined
   const listed = nodesFile === undefined ? '' : readNodesFile(resolve(cwd, nodesFile))
+  if (listed.includes('\0'))
+    throw new UserError('bad-nodes', `${nodesFile} isn't UTF-8 text. Save it as UTF-8, and try again.`)
   const ids = [listed, nodeList ?? '', ...nodeId].flatMap((text) => text.match(/[^\s,]+/g) ?? [])
   const invalid = ids.find((id) => !/^n\d+$/.test(id))
   if (invalid !== undefined) {
