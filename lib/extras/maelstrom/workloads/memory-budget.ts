@@ -3,7 +3,7 @@ import type { Json } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { buildTopology } from './plan.ts'
-import type { TestSettings, TopologyName } from './settings.ts'
+import type { TestSettings } from './settings.ts'
 
 // A test must stay under 1 GB. These estimates of V8's heap use were measured on Node.js 20. Unlike actual heap usage,
 // they are deterministic, so a seed always stops at the same event.
@@ -17,8 +17,6 @@ const workloadLimitMb = Math.ceil((2 / 3) * traceLimitMb)
 export const maxRunBytes = 750 * 2 ** 20
 /** Each has its own Go runtime and heap. */
 export const maxSimulatedGoNodes = 50
-/** Maelstrom's guide runs this many nodes on every topology, with programs that send far less than a flood does. */
-const maxNodesWithoutFloodLimit = 25
 
 const bytesPerEvent = 130
 /** The copy, its temporary arrays and its share of a second index. */
@@ -26,7 +24,7 @@ const bytesPerCopiedEvent = 400
 /** The index entries and lookup keys of a message. */
 const bytesPerMessage = 130
 /** The planned operation, and its entries in the index and the checker. */
-const bytesPerRequest = 500
+export const bytesPerRequest = 500
 /** Four events and two small bodies. */
 const bytesPerExchange = 4 * bytesPerEvent + 2 * bytesPerMessage + 200
 /** Two events and a body with a type and a value. */
@@ -38,10 +36,6 @@ export function estimateEventBytes(event: TraceEvent): number {
   if (event.kind === 'log') return bytesPerEvent + 2 * event.text.length
   if (event.kind !== 'send') return bytesPerEvent
   return bytesPerEvent + bytesPerMessage + estimateJsonBytes(event.body as Json)
-}
-
-export function estimatePlanBytes(requests: number): number {
-  return requests * bytesPerRequest
 }
 
 /** Whether there is room for a second copy of the events, with one more for each node and value. */
@@ -85,34 +79,35 @@ function estimateWorkloadBytes(settings: TestSettings): number {
   return (requests + finalReads) * (bytesPerRequest + bytesPerExchange) + (elements + links) * bytesPerElement
 }
 
-/** Few programs flood a full mesh. They choose their own peers in it, so it counts as a grid. */
-const getFloodTopology = ({ topology }: TestSettings): TopologyName =>
-  topology === 'total' ? 'grid' : topology
+/** The messages that a value costs if each node forwards it to all of its neighbors except the sender. */
+export function countMessagesPerFlood({ topology, nodes }: TestSettings): number {
+  return Object.values(buildTopology(topology, nodes)).flat().length - (nodes - 1)
+}
 
-/** The messages that nodes send if each forwards every new value to all of its neighbors except the sender. */
 function countFloodMessages(settings: TestSettings): number {
-  const { workload, nodes } = settings
-  if (workload !== 'broadcast') return 0
-  const links = Object.values(buildTopology(getFloodTopology(settings), nodes)).flat().length
-  return Math.ceil((countRequests(settings) / 2) * (links - (nodes - 1)))
+  if (settings.workload !== 'broadcast') return 0
+  return Math.ceil((countRequests(settings) / 2) * countMessagesPerFlood(settings))
 }
 
 const formatMb = (bytes: number): string => `${formatNumber(Math.ceil(bytes / 2 ** 20))} MB`
 
-/** Describes the limit that a test exceeds, if any. */
+/** Describes the limit that a test exceeds with any program, if there is one. */
 export function describeExceededLimit(settings: TestSettings): string | undefined {
-  const { nodes } = settings
   const bytes = estimateWorkloadBytes(settings)
-  if (bytes > workloadLimitMb * 2 ** 20)
-    return `its requests, replies and faults would take ${formatMb(bytes)}, and the limit is ${workloadLimitMb} MB`
+  if (bytes <= workloadLimitMb * 2 ** 20) return undefined
+  return `its requests, replies and faults would take ${formatMb(bytes)}, and the limit is ${workloadLimitMb} MB`
+}
+
+/** Describes the limit that a test exceeds if its program floods, if there is one. */
+export function describeExceededFloodLimit(settings: TestSettings): string | undefined {
+  const { nodes, topology } = settings
   const messages = countFloodMessages(settings)
-  const bytesWithFlood = bytes + messages * bytesPerFloodMessage
-  if (nodes > maxNodesWithoutFloodLimit && bytesWithFlood > traceLimitBytes)
-    return (
-      `flooding ${nodes} nodes on the ${getFloodTopology(settings)} topology takes ${formatNumber(messages)} messages, ` +
-      `so its trace would take ${formatMb(bytesWithFlood)}, and the limit is ${traceLimitMb} MB`
-    )
-  return undefined
+  const bytes = estimateWorkloadBytes(settings) + messages * bytesPerFloodMessage
+  if (bytes <= traceLimitBytes) return undefined
+  return (
+    `your program sends each value on its own. Flooding ${nodes} nodes on the ${topology} topology takes ` +
+    `${formatNumber(messages)} messages, so the trace would take ${formatMb(bytes)}, and the limit is ${traceLimitMb} MB`
+  )
 }
 
 /** Whether a test is within the limits, with room to spare even if its nodes flood and ack every message. */

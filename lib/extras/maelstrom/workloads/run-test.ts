@@ -17,8 +17,8 @@ import type { RealTimeRunner } from '../processes/real-time-runner.ts'
 import { resolveCommand } from '../processes/resolve-command.ts'
 import type { SpawnCommand } from '../processes/subprocess.ts'
 import {
+  bytesPerRequest,
   estimateEventBytes,
-  estimatePlanBytes,
   maxRunBytes,
   maxSimulatedGoNodes,
   traceLimitBytes,
@@ -189,7 +189,7 @@ export function createCutoffFinder(plan: Plan, { isRealTime }: { isRealTime: boo
   let bytes = 0
   const findMemoryCutoff = (events: TraceEvent[], from: number): Cutoff | undefined => {
     // The sandbox may start a run over.
-    if (from === 0) bytes = estimatePlanBytes(plan.operations.length)
+    if (from === 0) bytes = plan.operations.length * bytesPerRequest
     for (let index = from; index < events.length; index++) {
       const event = events[index] as TraceEvent
       bytes += estimateEventBytes(event)

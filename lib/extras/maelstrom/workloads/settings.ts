@@ -73,7 +73,7 @@ function parseConcurrency(text: string, nodes: number): number {
   if (count === undefined)
     throw new UserError(
       'bad-concurrency',
-      `--concurrency must be a client count, such as 4, or a count per node, such as 4n, but got "${text}".`,
+      `--concurrency must be a client count from 1 to 9999, such as 4, or a count per node, such as 4n, but got "${text}".`,
     )
   return Number(count) * (suffix === 'n' ? nodes : 1)
 }

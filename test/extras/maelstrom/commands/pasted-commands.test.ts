@@ -14,6 +14,27 @@ const cwd = createTempDir({
     node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo: isBroken ? 'wrong' : echo }))
   }`,
   'nodes.txt': 'n4\nn5\n',
+  'utf16.txt': 'n\x001\0',
+  'hub.js': `export default (node) => {
+    const seen = new Set()
+    let pending = []
+    node.on('topology', () => ({ type: 'topology_ok' }))
+    node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
+    node.on('broadcast', ({ message }) => {
+      seen.add(message)
+      pending.push(message)
+      return { type: 'broadcast_ok' }
+    })
+    node.on('batch', ({ values }) => {
+      for (const value of values) seen.add(value)
+      if (node.id === 'n0') pending.push(...values)
+    })
+    setInterval(() => {
+      if (pending.length === 0) return
+      for (const peer of node.id === 'n0' ? node.peers : ['n0']) node.send(peer, { type: 'batch', values: pending })
+      pending = []
+    }, 200)
+  }`,
   'huge.txt': 'n1'.padEnd(64 * 1024 + 1),
   'echo.py': `#!/usr/bin/env python3
 import json, sys
@@ -125,6 +146,18 @@ describe("Maelstrom's options", () => {
   it('rejects a load that a flood would not finish, with the limit and flags that fit', async () => {
     const args = [...broadcast, '--node-count', '100', '--rate', '1000']
     expect(await expectUsageError(args, 'test-too-large')).toMatch(/350 MB\. .* --time-limit 10 --rate 100\./)
+  })
+
+  const fullMesh = '--node-count 100 --topology total --rate 100 --time-limit 2'.split(' ')
+
+  it('rejects a flood of a full mesh', async () => {
+    // Each of 100 values costs 99 + 99 × 98 messages.
+    await expectUsageError([...broadcast, ...fullMesh], /980,100 messages/)
+  })
+
+  it('runs the same load if the program batches its values', async () => {
+    const { code } = await runWorkbench(['test', '-w', 'broadcast', '--bin', 'hub.js', ...fullMesh], { cwd })
+    expect(code).toBe(0)
   })
 })
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import {
+  describeExceededFloodLimit,
   describeExceededLimit,
   fitToMemory,
   traceLimitMb,
@@ -24,19 +25,21 @@ const broadcastChallenge: TestSettings = {
   seed: 1,
 }
 
+const describeAnyLimit = (settings: TestSettings) =>
+  describeExceededLimit(settings) ?? describeExceededFloodLimit(settings)
+
 it.each<Partial<TestSettings>>([
   {},
   { timeLimitMs: 60_000 },
-  { timeLimitMs: 60_000, topology: 'total' },
+  { topology: 'total' },
   { workload: 'unique-ids', nodes: 3, rate: 1000, timeLimitMs: 30_000 },
   { workload: 'echo', nodes: 200, rate: 1000, timeLimitMs: 30_000 },
   { workload: 'g-set', nodes: 100, rate: 1000, timeLimitMs: 10_000 },
   { nodes: 200 },
-  { nodes: 200, topology: 'total' },
   { nodes: 100, rate: 500, timeLimitMs: 10_000 },
   { nodes: 100, rate: 1000, timeLimitMs: 10_000, topology: 'tree4' },
 ])('accepts %o', (overrides) => {
-  expect(describeExceededLimit({ ...broadcastChallenge, ...overrides })).toBeUndefined()
+  expect(describeAnyLimit({ ...broadcastChallenge, ...overrides })).toBeUndefined()
 })
 
 it.each<[Partial<TestSettings>, string]>([
@@ -48,11 +51,12 @@ it.each<[Partial<TestSettings>, string]>([
   [{ nodes: 100, rate: 1000, timeLimitMs: 10_000 }, '1,305,000 messages'],
   [{ nodes: 100, rate: 600, timeLimitMs: 10_000 }, '350 MB'],
   [{ nodes: 200, timeLimitMs: 60_000 }, '350 MB'],
-  [{ nodes: 200, timeLimitMs: 60_000, topology: 'total' }, '350 MB'],
+  [{ nodes: 200, topology: 'total' }, '350 MB'],
+  [{ timeLimitMs: 60_000, topology: 'total' }, '1,728,000 messages'],
 ])('rejects %o, and suggests a smaller test that it accepts', (overrides, phrase) => {
   const settings = { ...broadcastChallenge, ...overrides }
-  expect(describeExceededLimit(settings)).toContain(phrase)
-  expect(describeExceededLimit(fitToMemory(settings))).toBeUndefined()
+  expect(describeAnyLimit(settings)).toContain(phrase)
+  expect(describeAnyLimit(fitToMemory(settings))).toBeUndefined()
 })
 
 it('lowers a fractional rate no further than a whole one', () => {

@@ -17,7 +17,12 @@ import type { Body } from '../../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
 import { listUnsupportedFaults } from '../../processes/unsupported-faults.ts'
 import { explainTestRun } from '../../workloads/explain.ts'
-import { describeExceededLimit, fitToMemory } from '../../workloads/memory-budget.ts'
+import { isFlooding } from '../../workloads/flood-probe.ts'
+import {
+  describeExceededFloodLimit,
+  describeExceededLimit,
+  fitToMemory,
+} from '../../workloads/memory-budget.ts'
 import { buildTestPlan } from '../../workloads/plan.ts'
 import { combineWithRaceCheck, listRacePlans, type TestRaceCheck } from '../../workloads/race-check.ts'
 import { computeTestResults } from '../../workloads/results.ts'
@@ -63,7 +68,6 @@ export async function run(invocation: TestInvocation): Promise<number> {
   if (program.warning) context.notify(describeProgramWarning(program.warning, '--bin'))
   notifyIgnoredOptions(invocation)
   const showStatus = createStatusDisplay(invocation)
-  const races = await checkRaces(program, settings, showStatus, invocation)
   const runs: { seed: number; valid: boolean | 'unknown' }[] = []
   const runTest = await prepareTest(program, {
     ...context,
@@ -73,6 +77,10 @@ export async function run(invocation: TestInvocation): Promise<number> {
     showStatus: (text) =>
       showStatus(text && testCount > 1 ? `Run ${runs.length + 1} of ${testCount}: ${text}` : text),
   })
+  const floodLimit = describeExceededFloodLimit(settings)
+  if (floodLimit !== undefined && (await isFlooding(runTest, settings)))
+    throw createLoadError(floodLimit, settings)
+  const races = await checkRaces(program, settings, showStatus, invocation)
   for (let seed = settings.seed; ; seed++) {
     const isLast = runs.length + 1 === testCount
     const { report, exitCode } = await runOnce(
@@ -202,17 +210,19 @@ function notifyIgnoredOptions({ options, context }: TestInvocation): void {
 /** Rejects a test whose load is too large, and keeps this process's heap close to its live size. */
 function limitTestMemory(settings: TestSettings): void {
   const exceededLimit = describeExceededLimit(settings)
-  if (exceededLimit !== undefined) {
-    const fitted = fitToMemory(settings)
-    const concurrency = fitted.clients === settings.clients ? '' : ` --concurrency ${fitted.clients}`
-    const flags = `--time-limit ${fitted.timeLimitMs / 1000} --rate ${fitted.rate}${concurrency}`
-    throw new UserError(
-      'test-too-large',
-      `This test is too large: ${exceededLimit}. Run the same command with ${flags}.`,
-    )
-  }
+  if (exceededLimit !== undefined) throw createLoadError(exceededLimit, settings)
   // By default, V8 lets the heap grow to four times its live size between collections.
   setFlagsFromString('--heap-growing-percent=20')
+}
+
+function createLoadError(exceededLimit: string, settings: TestSettings): UserError {
+  const fitted = fitToMemory(settings)
+  const concurrency = fitted.clients === settings.clients ? '' : ` --concurrency ${fitted.clients}`
+  const flags = `--time-limit ${fitted.timeLimitMs / 1000} --rate ${fitted.rate}${concurrency}`
+  return new UserError(
+    'test-too-large',
+    `This test is too large: ${exceededLimit}. Run the same command with ${flags}.`,
+  )
 }
 
 /** Yields the lines that the --log-* options ask for, in the order of their events. */
