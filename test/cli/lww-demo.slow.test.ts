@@ -15,6 +15,13 @@ const runDemo = (args: string, options?: { cwd: string }): Promise<Demo> =>
   runJson(`lww-demo --trials 1 ${args}`, options)
 
 describe('workbench lww-demo', () => {
+  it('shows its progress, and keeps it out of the JSON', async () => {
+    const env = { WORKBENCH_PROGRESS_SECONDS: '0.001' }
+    const { stdout, stderr } = await runWorkbench('lww-demo --trials 1 --json', { env })
+    expect(stderr).toMatch(/Still measuring after \d+ s\. \d+ of 12 settings done/)
+    expect(JSON.parse(stdout).losses.cells).toHaveLength(12)
+  })
+
   it('gives both stores the same requests at the same times', async () => {
     const { race } = await runDemo('--clients 3 --replicas 3')
     const listWriteTimes = ({ writes }: RaceOutcome) =>

@@ -12,6 +12,7 @@ import { formatFileOption } from '../../../render/wording/commands.ts'
 import { fuzzSubmission, loadFuzzableGrader } from '../../../submission/fuzz-submission.ts'
 import { announceProgram } from '../../printing/announce-program.ts'
 import { printReport } from '../../printing/print-report.ts'
+import { createProgressLog } from '../../printing/progress-log.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { InterruptedError } from '../../process/interruption.ts'
@@ -24,7 +25,10 @@ export async function run({ args: [name = ''], options, context }: FuzzInvocatio
   await loadFuzzableGrader(task)
   const submission = resolveSubmission(task, options.file, context)
   if (options.file === undefined) announceProgram(submission, context)
-  const showStatus = createStatusLine(context)
+  const log = createProgressLog(context, 'fuzzing')
+  const showStatus = context.stderrIsTty
+    ? createStatusLine(context)
+    : (status: string) => (status === '' ? log.clear() : log.show({ status }))
   const { seed = defaultSeed } = options
   const nextCommand = `npx workbench fuzz ${task.number} --seed ${seed + 1}${formatFileOption(options.file)}`
   const printJson = ({ durationMs, coverage, unfairRuns, failure }: FuzzResult, interrupted: boolean) =>

@@ -11,6 +11,7 @@ import {
   renderLwwDemo,
   renderSamplingError,
 } from '../../../render/lww/lww-text.ts'
+import { createProgressLog } from '../../printing/progress-log.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { LwwDemoInvocation } from './command.ts'
 
@@ -26,14 +27,20 @@ export async function run({ options, context }: LwwDemoInvocation): Promise<numb
   const stores = mine
     ? getLearnerStores(track, reference, requireLearner(context))
     : { lww: reference, vv: reference }
+  const progress = createProgressLog(context, 'measuring')
   try {
     const demo = await runRace(config, stores, sandbox)
     context.signal.throwIfAborted()
     if (!json)
       context.print(...renderLwwDemo(demo, context.style), '', ...renderLossHeading(demo, context.style))
     const grid = lostWriteGrid.filter(({ skewMs }) => json || skewMs === 0)
+    const showProgress = (done: number): void =>
+      progress.show({ status: `${done} of ${grid.length} settings done. Fewer --trials would be faster` })
+    let measured = 0
+    showProgress(measured)
     const lossStats = await measureLostWrites(demo, grid, trials, sandbox, (stats) => {
       context.signal.throwIfAborted()
+      showProgress(++measured)
       if (!json) context.print(...renderLossRow(stats, context.style))
     })
     if (json) context.printJson(toJson(demo, lossStats, trials))
@@ -45,6 +52,8 @@ export async function run({ options, context }: LwwDemoInvocation): Promise<numb
       'store-failed',
       `Can't run the demo on ${error.store.file}: ${error.message}. For details: npx workbench grade ${task}`,
     )
+  } finally {
+    progress.clear()
   }
   return 0
 }
