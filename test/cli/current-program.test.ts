@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { appendEntry } from '../../lib/course/workspace/journal.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
-import { runJson, runWorkbench } from './in-process.ts'
+import { expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, spawnWorkbench } from './workbench.ts'
 
 const script = 'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts'
@@ -37,6 +37,16 @@ async function findRow(cwd: string, task = '1.1') {
 }
 
 describe("a task's current program", () => {
+  it("isn't what `node` runs if it's in Go, unless the TypeScript file is a stub", async () => {
+    const { cwd, grade } = await setUp()
+    grade(3, 'violated', '../mine/main.go')
+    await expectUsageError('node 1.1', /main\.go reads stdin/, cwd)
+    writeFileSync(join(cwd, script), "throw new Error('from the script')\n")
+    utimesSync(join(cwd, script), new Date(day(2)), new Date(day(2)))
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
+    expect((await spawnWorkbench(['node', '1.1'], { cwd })).stderr).toContain('from the script')
+  })
+
   it('is the one that was last graded or edited', async () => {
     const { cwd, edit, grade } = await setUp()
     edit(script, 2)

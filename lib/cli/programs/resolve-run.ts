@@ -40,7 +40,7 @@ export async function resolveRun({
   // No grading saves a star's shrunk run, so the advice wouldn't help.
   if (saved === undefined && run.shrunk && options.star === undefined) {
     const advice = findWorkspaceForRuns(submission, context)
-      ? 'Grade the program again to save its runs.'
+      ? 'Grade the program again to save its runs. If the run is from another program, add --file.'
       : 'To save runs, create a workspace with `npx workbench start`.'
     context.notify(
       `${id} isn't saved, so it will be shrunk again. The result may differ if the program has changed. ${advice}`,

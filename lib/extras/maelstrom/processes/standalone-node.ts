@@ -14,38 +14,17 @@ export type StandaloneHost = Pick<NodePort, 'now' | 'random' | 'log' | 'fail'> &
   write(line: string): void
 }
 
-/** Adapts a learner's program to Maelstrom's JSON-lines protocol. The program starts when `init` arrives. */
-export class StandaloneNode {
-  readonly #main: (node: Node) => unknown
-  readonly #contract: Contract
-  readonly #host: StandaloneHost
-  #runtime: NodeRuntime | undefined
+/** Adapts a learner's program to Maelstrom's JSON-lines protocol, as a handler of lines. The program starts when `init` arrives. */
+export function createStandaloneNode(
+  main: (node: Node) => unknown,
+  contract: Contract,
+  host: StandaloneHost,
+) {
+  let current: NodeRuntime | undefined
+  const write = (src: string, dest: string, body: object) => host.write(JSON.stringify({ src, dest, body }))
 
-  constructor(main: (node: Node) => unknown, contract: Contract, host: StandaloneHost) {
-    this.#main = main
-    this.#contract = contract
-    this.#host = host
-  }
-
-  handleLine(line: string): void {
-    const message = parseMessage(line)
-    if (message === undefined) {
-      if (line.trim() !== '')
-        this.#host.log(`Skipped a line that isn't a JSON message: ${truncateLine(line)}`)
-      return
-    }
-    const { src, dest, body } = message
-    if (body.type === 'init') {
-      this.#start(body.node_id as string, body.node_ids as string[])
-      this.#write(dest, src, { type: 'init_ok', in_reply_to: body.msg_id })
-      return
-    }
-    const isRequest = body.msg_id !== undefined && isClient(src)
-    this.#runtime?.receive(message, isRequest ? findContractViolation(this.#contract, body) : undefined)
-  }
-
-  #start(id: string, nodeIds: string[]): void {
-    const { now, random, log, fail } = this.#host
+  function start(id: string, nodeIds: string[]): void {
+    const { now, random, log, fail } = host
     const timers = new Map<number, NodeJS.Timeout>()
     const runtime = createRuntime({
       id,
@@ -63,7 +42,7 @@ export class StandaloneNode {
               ? copied.detail
               : `the message exceeds ${defaultCaps.messageBytes} bytes`,
           )
-        this.#write(id, dest, {
+        write(id, dest, {
           ...copied.body,
           msg_id: msgId,
           in_reply_to: inReplyTo ?? copied.body.in_reply_to,
@@ -82,12 +61,24 @@ export class StandaloneNode {
       },
       dropMessage() {},
     })
-    this.#runtime = runtime
-    this.#main(runtime.node)
+    current = runtime
+    main(runtime.node)
   }
 
-  #write(src: string, dest: string, body: object): void {
-    this.#host.write(JSON.stringify({ src, dest, body }))
+  return (line: string): void => {
+    const message = parseMessage(line)
+    if (message === undefined) {
+      if (line.trim() !== '') host.log(`Skipped a line that isn't a JSON message: ${truncateLine(line)}`)
+      return
+    }
+    const { src, dest, body } = message
+    if (body.type === 'init') {
+      start(body.node_id as string, body.node_ids as string[])
+      write(dest, src, { type: 'init_ok', in_reply_to: body.msg_id })
+      return
+    }
+    const isRequest = body.msg_id !== undefined && isClient(src)
+    current?.receive(message, isRequest ? findContractViolation(contract, body) : undefined)
   }
 }
 

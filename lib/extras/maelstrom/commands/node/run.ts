@@ -7,7 +7,9 @@ import { quoteForShell } from '../../../../common/quote-for-shell.ts'
 import { UserError } from '../../../../common/user-error.ts'
 import { resolveTask } from '../../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../../course/track/root.ts'
-import { resolveSubmission } from '../../../../course/workspace/submission.ts'
+import { readEditTime } from '../../../../course/workspace/current-program.ts'
+import { resolveSubmission, type TaskSubmission } from '../../../../course/workspace/submission.ts'
+import { taskFilePath } from '../../../../course/workspace/workspace.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
 import { bundleProgram } from '../../../../runtime/build/bundle.ts'
 import { compileScript, nodeJsHeader } from '../../../../runtime/program/script.ts'
@@ -20,13 +22,14 @@ import type { ProgramFactory } from '../../../../runtime/realm/bridge.ts'
 import { resolveDefaultExport } from '../../../../runtime/realm/default-export.ts'
 import { describeError, getStack } from '../../../../runtime/realm/errors.ts'
 import { installStandaloneBuiltIns } from '../../processes/standalone-built-ins.ts'
-import { StandaloneNode } from '../../processes/standalone-node.ts'
+import { createStandaloneNode } from '../../processes/standalone-node.ts'
 import type { NodeInvocation } from './command.ts'
 
 /** Runs until stdin closes or the program throws. */
 export async function run({ args: [name = ''], options, context }: NodeInvocation): Promise<number> {
   const task = resolveTask(name, context)
-  const { file } = resolveSubmission(task, options.file, context)
+  const submission = resolveSubmission(task, options.file, context)
+  const file = options.file === undefined ? preferScript(submission) : submission.file
   const [{ contract }, bundle] = await Promise.all([loadGrader(findPackageRoot(), task), buildProgram(file)])
   // Otherwise every node in a cluster would keep an idle esbuild process alive.
   await (await import('esbuild')).stop()
@@ -57,7 +60,7 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
       return
     }
     if (typeof main === 'string') throw new UserError('no-program', `${basename(file)} ${main}.`)
-    const node = new StandaloneNode(main, contract, {
+    const handleLine = createStandaloneNode(main, contract, {
       write: context.printRaw,
       log: context.notify,
       now: Date.now,
@@ -66,12 +69,19 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
     })
     // One chunk can hold several lines. Drain microtasks between messages, as the simulator does.
     createInterface(process.stdin)
-      .on('line', (line) => setImmediate(() => node.handleLine(line)))
+      .on('line', (line) => setImmediate(() => handleLine(line)))
       .on('close', () => setImmediate(() => resolve(0)))
   })
   // The program's timers could keep the process alive forever.
   process.stdout.write('', () => process.exit(exitCode))
   return exitCode
+}
+
+/** A Go program doesn't need this command, so the task's TypeScript file is meant, unless it's still the stub. */
+function preferScript({ task, file, workspace }: TaskSubmission): string {
+  if (workspace === undefined) return file
+  const script = taskFilePath(workspace, task, 'ts')
+  return readEditTime(script, task) === undefined ? file : script
 }
 
 async function buildProgram(file: string): Promise<Bundle> {
