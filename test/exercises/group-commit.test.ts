@@ -6,12 +6,21 @@ import antiEntropy from '../../exercises/2-gossip-protocol/4-anti-entropy/grader
 import tuning from '../../exercises/2-gossip-protocol/5-tuning/grader/grader.ts'
 import { crossesEachEdgeOnce } from '../../exercises/3-topology-aware-gossip/2-tree-failure/grader/checks.ts'
 import { twoPhaseSet } from '../../exercises/4-epidemic-crdts/2-twopset/grader/checks.ts'
+import {
+  assignsVectors,
+  findFinalReads,
+} from '../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/checks.ts'
 import siblings from '../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/grader.ts'
+import { findTransitions } from '../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/model.ts'
 import benchmark from '../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/grader.ts'
 import { rejectsRemovesOfAbsentElements } from '../../exercises/shared/sets.ts'
 import { applyRule } from '../../lib/rules/checks/finding.ts'
+import { addLimitRuns } from '../../lib/rules/grader/add-limit-runs.ts'
+import { truncatePlan } from '../../lib/rules/scenarios/live-plan.ts'
 import { elementsObserver } from '../../lib/rules/scenarios/replicas.ts'
+import { observeVersions } from '../../lib/rules/scenarios/versions.ts'
 import type { Body, Node } from '../../lib/simulator/node/api.ts'
+import type { Json } from '../../lib/simulator/protocol/message.ts'
 import floodingSolution from '../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import gossipTimerSolution from '../../solutions/2-gossip-protocol/3-gossip-timer/solution.ts'
 import antiEntropySolution from '../../solutions/2-gossip-protocol/4-anti-entropy/solution.ts'
@@ -58,6 +67,117 @@ it.each([
   expect(findFailedChecks(grader, run)).toEqual([])
   const goals = grader.scenarios.find((scenario) => scenario.name === name)?.coverageGoals ?? []
   expect(goals.filter(({ isMet }) => !isMet(run))).toEqual([])
+})
+
+describe('4.4, if a ticker holds back the clients', () => {
+  const grader = addLimitRuns(siblings, [
+    { quantity: 'keys', amount: 300 },
+    { quantity: 'repeats', amount: 600 },
+  ])
+  const simulate = (name: string, seed: number, everyMs: number) =>
+    runPlan(
+      withGroupCommit(siblingsSolution as ProgramMain, { everyMs }),
+      buildScenarioPlan(grader, name, seed),
+    )
+
+  it.each([
+    ['limit-repeats', 1001, 23],
+    ['script-vv', 1001, 1000],
+  ])('passes %s (seed %i) with a tick of %i ms', (name, seed, everyMs) => {
+    const run = simulate(name, seed, everyMs)
+    expect(findFailedChecks(grader, run)).toEqual([])
+    expect(run.requests().filter(({ reply }) => reply)).toHaveLength(run.plan.operations.length)
+  })
+
+  it('still checks that every key of the limit run converges', () => {
+    const run = simulate('limit-keys-2', 1001, 50)
+    expect(findFailedChecks(grader, run)).toEqual([])
+    const keys = findFinalReads(run).map(({ read }) => read.key)
+    expect(new Set(keys).size).toBe(300)
+  })
+
+  it.each([
+    ['limit-keys', 1001, 50],
+    ['limit-repeats', 1001, 1000],
+    ['generated-lww', 1020, 50],
+  ])('reads every written key of %s (seed %i) in time, with a tick of %i ms', (name, seed, everyMs) => {
+    const run = simulate(name, seed, everyMs)
+    expect(findFailedChecks(grader, run)).toEqual([])
+    expect(run.endsAt).toBe(run.plan.until)
+    const written = run.requests().filter(({ request }) => request.type === 'vv_write')
+    const read = findFinalReads(run).map(({ read }) => read.key)
+    expect(new Set(read)).toEqual(new Set(written.map(({ request }) => request.key)))
+  })
+
+  it('has one client write all of the keys, for a node that replies at once', () => {
+    const run = runPlan(siblingsSolution as ProgramMain, buildScenarioPlan(grader, 'limit-keys'))
+    const writes = run
+      .requests()
+      .filter(({ client, request }) => client === 'c1' && request.type === 'vv_write')
+    expect(new Set(writes.map(({ request }) => request.key)).size).toBe(300)
+  })
+
+  it.each([
+    ['replaced', 'milk', 10],
+    ['ignored', 'bread', 150],
+  ])('blames the tick that %s a write, and not its arrival', (_, lost, gapMs) => {
+    const keepsOneWrite: ProgramMain = (node) => {
+      let values: Json[] = []
+      node.on('vv_read', () => ({ type: 'vv_read_ok', values }))
+      node.on('vv_write', ({ value }, { src }) => {
+        const vc = { [src]: 1 }
+        if (value === 'milk' || lost === 'milk') values = [{ value: value as Json, vc }]
+        return { type: 'vv_write_ok', vc }
+      })
+    }
+    const operations = ['milk', 'bread'].map((value, index) => ({
+      at: 10 + gapMs * index,
+      client: `c${index + 1}`,
+      node: 'n1',
+      body: { type: 'vv_write', key: 'cart', value, context: {} },
+    }))
+    const plan = { ...buildScenarioPlan(grader, 'script-vv'), operations, observe: observeVersions(['cart']) }
+    const run = runPlan(withGroupCommit(keepsOneWrite, { everyMs: 100 }), plan)
+    const blamed = findTransitions(run, 'cart', 'n1').filter(({ wrong }) => wrong.length > 0)
+    expect(blamed).toMatchObject([{ trigger: { kind: 'timer' }, wrong: [{ value: lost }] }])
+  })
+
+  it.each([
+    ['accepts a count that follows a context that was sent too early', 150, 3, { kind: 'holds' }],
+    ['accepts the plain count then too', 150, 2, { kind: 'holds' }],
+    ['rejects any other count', 150, 4, { reason: 'wrong-vector' }],
+    ['rejects a skipped count if the context came later', 900, 3, { reason: 'wrong-vector' }],
+  ])('%s', (_, contextAt, secondCount, expected) => {
+    const counts: Record<string, number> = { milk: 1, eggs: secondCount, jam: 1 }
+    const program: ProgramMain = (node) => {
+      node.on('vv_read', () => ({ type: 'vv_read_ok', values: [] }))
+      node.on('vv_write', ({ value, context }, { src }) => ({
+        type: 'vv_write_ok',
+        vc: { ...(context as object), [src]: counts[value as string] as number },
+      }))
+    }
+    const write = (at: number, client: string, value: string, context = {}) => ({
+      at,
+      client,
+      node: 'n1',
+      body: { type: 'vv_write', key: 'cart', value, context },
+    })
+    // c1 can't send "eggs" until the tick at 200 ms has replied to "milk".
+    const operations = [
+      write(10, 'c1', 'milk'),
+      write(50, 'c1', 'eggs'),
+      write(contextAt, 'c2', 'jam', { c1: 2 }),
+    ]
+    const plan = { ...buildScenarioPlan(grader, 'script-vv'), operations }
+    const run = runPlan(withGroupCommit(program, { everyMs: 200 }), plan)
+    expect(applyRule(assignsVectors, run)).toMatchObject(expected)
+  })
+
+  it('stops a playground at the chosen time, although a client is waiting', () => {
+    const program = withGroupCommit(siblingsSolution as ProgramMain, { everyMs: 23 })
+    const plan = truncatePlan(buildScenarioPlan(grader, 'limit-repeats'), 500)
+    expect(runPlan(program, plan).endsAt).toBe(500)
+  })
 })
 
 it.each([

@@ -53,7 +53,7 @@ export function advancePlan(plan: Plan, ms: number): Plan {
  * were already waiting for their client are kept.
  */
 export function truncatePlan(plan: Plan, atMs: number): Plan {
-  const { loss = 0, faultFreeAt: _, ...rest } = plan
+  const { loss = 0, faultFreeAt: _, awaitsReplies: _awaitsReplies, ...rest } = plan
   const until = Math.max(tickMs, roundToMicrosecond(Math.min(atMs, plan.until)))
   // As the first fault, the base loss draws the same random numbers, and an action can end it.
   const baseLoss: Fault[] = loss > 0 ? [{ kind: 'loss', from: 0, to: until, probability: loss }] : []

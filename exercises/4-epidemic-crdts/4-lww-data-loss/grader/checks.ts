@@ -244,8 +244,11 @@ export function* storesAckedWrites(run: Run) {
     const wasInterrupted = run.trace.events
       .slice(received.id + 1, completed.id)
       .some((event) => event.kind === 'deliver' && event.dest === node)
-    if (stored.includes(write) || wasInterrupted) continue
-    const deviation = explainDeviation(run, write, node, received.at) ?? []
+    // Late replies can hold a client back, until its write arrives after one that was planned to replace it.
+    const earlier = stored.filter((other) => other.received.id < received.id)
+    const isOutdated = !isLwwMode(run) && findNewerVersion(write, earlier) !== undefined
+    if (stored.includes(write) || wasInterrupted || isOutdated) continue
+    const deviation = explainDeviation(run, write, node, completed.at) ?? []
     yield fail({
       reason: 'write-not-visible',
       message:

@@ -85,8 +85,15 @@ export function findTransitions(run: Run, key: string, node: string) {
       .flatMap(({ entryId }) => byEntry.get(entryId) ?? [])
   // Storing a write late is allowed, so its arrival counts only if the node never stored it.
   const neverStored = writes.filter((write) => !history.everStored(node, write))
-  const ignored = groupBy(neverStored, (write) => findFirstArrivalId(run, write, node))
   const changes = spans.flatMap(({ startEvent, endEvent }) => [startEvent.cause ?? -1, endEvent?.cause ?? -1])
+  const ignored = groupBy(neverStored, (write) => {
+    // A node that queues writes applies them in the step that replies, such as a timer's.
+    const repliedIn = write.node === node ? write.operation.sent.reply?.event.cause : undefined
+    const arrivedIn = findFirstArrivalId(run, write, node)
+    if (repliedIn === undefined) return arrivedIn
+    const mayBeQueued = run.trace.events[repliedIn]?.kind === 'timer' && !changes.includes(arrivedIn)
+    return mayBeQueued || changes.includes(repliedIn) ? repliedIn : arrivedIn
+  })
   const triggerIds = [...new Set([...changes, ...ignored.keys()])].sort((a, b) => a - b)
   return triggerIds.flatMap((id) => {
     const trigger = run.trace.events[id]

@@ -39,7 +39,8 @@ import { lateAckScenario } from '../../../shared/late-ack.ts'
 
 const lingerMs = 100
 
-const plan = definePlans({ contract: versionsContract, lingerMs })
+/** A client waits for each reply before its next write. If replies are late, it may still be writing at the planned end. */
+const plan = definePlans({ contract: versionsContract, lingerMs, awaitsReplies: true })
 
 /** Just past the convergence deadline. */
 const readDelayMs = convergeWithinMs + 100
@@ -51,6 +52,10 @@ const maxSkewMs = 1000
 
 /** Pairs each node with its own client: c1 for n1, and so on. */
 const via = (node: string) => ({ node, client: node.replace('n', 'c') })
+
+/** One of a node's own clients. Index 0 is c1 for the first node, and so on. */
+const getClient = (nodes: string[], node: string, index: number) =>
+  `c${nodes.indexOf(node) + 1 + nodes.length * index}`
 
 /** Several clients take turns on one node, and every write is read back. */
 function planScript(mode: ConflictMode) {
@@ -219,7 +224,7 @@ const planGenerated = (mode: ConflictMode) => (rng: Rng, swarm: Swarm) => {
   workload.setMode(mode)
   const writes: PlannedWrite[] = []
   for (const { at, node, key, value } of slots) {
-    const client = `c${nodes.indexOf(node) + 1 + nodes.length * randInt(rng, 0, clientsPerNode - 1)}`
+    const client = getClient(nodes, node, randInt(rng, 0, clientsPerNode - 1))
     const earlier = writes.filter((write) => write.key === key && write.arrivesBy < at)
     const context = mergeVectors(drawReadStyle()(rng, earlier, client).map(({ vc }) => vc))
     const vc = workload.write({ at, node, client, key, value, context })
@@ -322,21 +327,41 @@ function planReadsAfter(
 ) {
   const readAt = lastAt + readDelayMs
   const observe = observeVersions(observedKeys)
-  return readEveryKey(plan({ ...workload.setup, faults, observe, until: readAt + lingerMs }), readAt)
+  // A client that late replies have held back drops its remaining writes, so the final reads still follow every write.
+  const notAfter = readAt - convergeWithinMs - 1
+  const requests = workload.operations.map((request) => ({ ...request, notAfter }))
+  return readEveryKey(
+    plan({ ...workload.setup, requests, faults, observe, until: readAt + lingerMs }),
+    readAt,
+  )
 }
 
-export const limitRuns: LimitRuns = {
-  ...createLimitRuns({
+/** `graceMs` delays the final reads. */
+const createLimitRunsWith = ({ maxKeysPerClient = Infinity, graceMs = 0 }) =>
+  createLimitRuns({
     judgedAs: 'generated-vv',
     hasPartitions: true,
     canRunAlone: true,
-    plan(script) {
-      const workload = new VersionedWorkload(script.nodes)
-      for (const { at, node, key, value } of script.writes)
-        workload.write({ at, ...via(node), key, value, context: workload.contextAt(node, key) })
-      return planReadsAfter(workload, script.quietAt, sampleKeys(script.writes), script.faults)
+    plan({ nodes, writes, faults, quietAt }) {
+      const workload = new VersionedWorkload(nodes)
+      const keys = [...new Set(writes.map(({ key }) => key))]
+      const clientsPerNode = Math.max(1, Math.ceil(keys.length / maxKeysPerClient))
+      for (const { at, node, key, value } of writes) {
+        const client = getClient(nodes, node, keys.indexOf(key) % clientsPerNode)
+        workload.write({ at, node, client, key, value, context: workload.contextAt(node, key) })
+      }
+      return planReadsAfter(workload, quietAt + graceMs, sampleKeys(writes), faults)
     },
-  }),
+  })
+
+const oneClientRuns = createLimitRunsWith({})
+
+export const limitRuns: LimitRuns = {
+  ...oneClientRuns,
+  // One client tests what a node keeps for each client. Many bring all of the keys even to a node that replies late.
+  keys: [oneClientRuns.keys, createLimitRunsWith({ maxKeysPerClient: 10 }).keys],
+  // Time for all of one client's writes, if each reply takes 50 ms.
+  repeats: createLimitRunsWith({ graceMs: 30_000 }).repeats,
   // Each client writes once without a context. Then one resolves all of those siblings, and overwrites the result.
   clients: {
     judgedAs: 'generated-vv',

@@ -38,15 +38,36 @@ export function findVersionedWrites(run: IndexedTrace): VersionedWrite[] {
   const isLww = isLwwMode(run)
   // Each client writes through a single node, so that node can number the client's writes to each key.
   const counters = new Map<string, number>()
-  return findStoreWrites(run.index, 'vv_write')
-    .filter(({ operation }) => operation.reply?.body.type !== 'error')
-    .map((write) => {
-      const { request, client, reply } = write.operation
-      const counter = (counters.get(`${client} ${write.key}`) ?? 0) + 1
-      counters.set(`${client} ${write.key}`, counter)
-      const context = isVersionVector(request.context) ? request.context : {}
-      const reportedVc = isVersionVector(reply?.body.vc) ? reply.body.vc : undefined
-      const vc = isLww && reportedVc ? reportedVc : { ...context, [client]: counter }
-      return { ...write, context, vc, reportedVc }
-    })
+  const writes = findStoreWrites(run.index, 'vv_write').filter(
+    ({ operation }) => operation.reply?.body.type !== 'error',
+  )
+  return writes.map((write) => {
+    const { client, reply } = write.operation
+    const reportedVc = isVersionVector(reply?.body.vc) ? reply.body.vc : undefined
+    const next = (counters.get(`${client} ${write.key}`) ?? 0) + 1
+    const reported = reportedVc?.[client] ?? 0
+    // Contexts are planned, so one may count a write that late replies have held back. A node may count on from it.
+    const counter = reported > next && wasCounted(writes, write, reported - 1) ? reported : next
+    counters.set(`${client} ${write.key}`, counter)
+    const context = getContext(write)
+    const vc = isLww && reportedVc ? reportedVc : { ...context, [client]: counter }
+    return { ...write, context, vc, reportedVc }
+  })
+}
+
+const getContext = ({ operation: { request } }: StoreWrite): VersionVector =>
+  isVersionVector(request.context) ? request.context : {}
+
+/** Whether a context had this count for the write's client and key before the write was acknowledged. */
+function wasCounted(
+  writes: StoreWrite[],
+  { key, operation, acknowledged }: StoreWrite,
+  count: number,
+): boolean {
+  return writes.some(
+    (other) =>
+      other.key === key &&
+      other.received.id < (acknowledged?.id ?? 0) &&
+      getContext(other)[operation.client] === count,
+  )
 }
