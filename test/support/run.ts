@@ -1,7 +1,7 @@
 import { Run } from '../../lib/rules/checks/run.ts'
 import { broadcastWorkload } from '../../lib/rules/checks/values/set-workload.ts'
 import { createMemoryRecorder } from '../../lib/simulator/cluster/recorder.ts'
-import { simulate } from '../../lib/simulator/cluster/simulate.ts'
+import { Simulation } from '../../lib/simulator/cluster/simulate.ts'
 import type { EventOf, TraceEventKind } from '../../lib/simulator/trace/event.ts'
 import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
 import type { SetWorkload } from '../../lib/simulator/trace/replica-spec.ts'
@@ -21,7 +21,7 @@ export function simulateProgram(main: ProgramMain, overrides: Partial<Plan> = {}
 
 export function runPlan(main: ProgramMain, plan: Plan): Run {
   const recorder = createMemoryRecorder()
-  const end = simulate(plan, createInProcessProgram(main), recorder)
+  const end = new Simulation(plan, createInProcessProgram(main), recorder).run()
   const trace = { version: 1 as const, plan, events: recorder.events, end }
   return new Run(trace)
 }

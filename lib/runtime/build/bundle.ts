@@ -103,13 +103,7 @@ async function bundleWith(
       supported: { 'dynamic-import': false },
       tsconfigRaw: '{}',
       loader: loaders,
-      plugins: [
-        typesOnly,
-        rejectUrlImports,
-        rejectTestImports,
-        ...(options.plugins ?? []),
-        ...(confinement ? [confinement.plugin] : []),
-      ],
+      plugins: [specialImports, ...(options.plugins ?? []), ...(confinement ? [confinement.plugin] : [])],
     })
     const [map, code] = ['.map', '.js'].map((extension) =>
       result.outputFiles?.find((out) => out.path.endsWith(extension)),
@@ -142,35 +136,20 @@ export function hashBundle(bundled: BundleResult): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 
-/** The learner API has only types, so it resolves to an empty module. */
-const typesOnly: Plugin = {
-  name: 'types-only',
+const specialImports: Plugin = {
+  name: 'special-imports',
   setup(build) {
+    // The learner API has only types, so it resolves to an empty module.
     build.onResolve({ filter: /^gossip-workbench$/ }, () => ({
       path: 'gossip-workbench',
       namespace: 'types-only',
     }))
     build.onLoad({ filter: /.*/, namespace: 'types-only' }, () => ({ contents: 'module.exports = {}' }))
-  },
-}
-
-/**
- * Makes an import of a URL a build error.
- * esbuild would otherwise treat URL imports as external.
- */
-const rejectUrlImports: Plugin = {
-  name: 'reject-url-imports',
-  setup(build) {
+    // Makes an import of a URL a build error. esbuild would otherwise treat it as external.
     build.onResolve({ filter: /^(https?:)?\/\// }, ({ path: url }) => ({
       errors: [{ text: 'URL import', detail: url }],
     }))
-  },
-}
-
-/** Stops a test file at its own import. The build would otherwise fail somewhere inside the test library. */
-const rejectTestImports: Plugin = {
-  name: 'reject-test-imports',
-  setup(build) {
+    // Stops a test file at its own import. The build would otherwise fail somewhere inside the test library.
     build.onResolve({ filter: /^(gossip-workbench\/testing|vitest)$/ }, ({ path: name }) => ({
       errors: [
         {

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatFixedTime } from '../../common/format.ts'
 import type { NodeProgram } from '../../simulator/cluster/program.ts'
 import type { Recorder } from '../../simulator/cluster/recorder.ts'
-import { simulate } from '../../simulator/cluster/simulate.ts'
+import { Simulation } from '../../simulator/cluster/simulate.ts'
 import type { Bundle } from '../program/source-location.ts'
 import { RealmPool } from '../runner/realm-pool.ts'
 import { RealmProgram } from '../runner/realm-program.ts'
@@ -96,7 +96,7 @@ program.preload(job.incarnations)
 program.skipStackTraces = false
 // Pauses are disabled by default, so stepping out of a handler doesn't lead into the simulator.
 breakpoints.run({ canPause: false }, () =>
-  program.withPromiseTracking(() => simulate(job.plan, guardedProgram, recorder)),
+  program.withPromiseTracking(() => new Simulation(job.plan, guardedProgram, recorder).run()),
 )
 finish()
 

@@ -25,11 +25,7 @@ type ProcessOptions = {
 }
 
 /** The modules and globals that only a stdin/stdout program has. */
-export function startProcess(options: ProcessOptions): {
-  globals: object
-  input: StdinShim
-  output: WritableShim
-} {
+export function startProcess(options: ProcessOptions) {
   const input = new StdinShim()
   const output = new WritableShim(1, options.onStdoutLine)
   const stderr = new WritableShim(2, options.log)

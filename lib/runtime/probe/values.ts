@@ -3,11 +3,12 @@ import { formatChecksum } from '../../common/checksum.ts'
 // Reads the program's values without running its code: no getter, iterator, toJSON or proxy trap. The built-ins are
 // captured before the program can replace them, and callers must rule out proxies.
 const { getOwnPropertyDescriptor, getPrototypeOf, hasOwn, is } = Object
-const { call } = Function.prototype
+const { call, bind } = Function.prototype
 const StringConstructor = String
 
 export const { stringify } = JSON
-const slice: (text: string, from: number, to: number) => string = call.bind(String.prototype.slice)
+export const uncurry = bind.bind(call) as <Method>(method: unknown) => Method
+const slice = uncurry<(text: string, from: number, to: number) => string>(String.prototype.slice)
 
 const maxTextLength = 200
 const maxPrototypeDepth = 8

@@ -7,6 +7,7 @@ import {
   isPlainKey,
   readOwn,
   stringify,
+  uncurry,
 } from './values.ts'
 import { combineSites, type WriteLog } from './writes.ts'
 
@@ -16,9 +17,7 @@ type ForEach = (collection: object, visit: (value: never, key: unknown) => void)
 const { create, getOwnPropertyDescriptor, hasOwn, is, keys } = Object
 const { isArray } = Array
 const { isView } = ArrayBuffer
-const { call, bind } = Function.prototype
 const MapConstructor = Map
-const uncurry = bind.bind(call) as <Method>(method: unknown) => Method
 const mapGet = uncurry<(map: Children, key: unknown) => Entry | undefined>(Map.prototype.get)
 const mapSet = uncurry<(map: Children, key: unknown, entry: Entry) => void>(Map.prototype.set)
 const mapDelete = uncurry<(map: Children, key: unknown) => void>(Map.prototype.delete)

@@ -1,11 +1,9 @@
-import { isObject } from './values.ts'
+import { isObject, uncurry } from './values.ts'
 
 // Captured before the program can replace them.
 const { create } = Object
-const { call, bind } = Function.prototype
 const MapConstructor = Map
 const WeakMapConstructor = WeakMap
-const uncurry = bind.bind(call) as <Method>(method: unknown) => Method
 const weakGet = uncurry<(map: object, key: object) => Sites | undefined>(WeakMap.prototype.get)
 const weakSet = uncurry<(map: object, key: object, sites: Sites) => void>(WeakMap.prototype.set)
 const mapGet = uncurry<(map: Sites, key: unknown) => number | undefined>(Map.prototype.get)

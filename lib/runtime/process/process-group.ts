@@ -1,4 +1,5 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process'
+import { once } from 'node:events'
 import { join } from 'node:path'
 import spawn from 'cross-spawn'
 
@@ -29,12 +30,7 @@ export function getGroupId({ pid }: ChildProcess): number | undefined {
 /** Kills a group without blocking the event loop, which would distort the timing of a run. */
 export async function killGroup(group: number | undefined): Promise<void> {
   if (group === undefined) return
-  if (needsTaskkill(group))
-    await new Promise((resolve) => {
-      spawn(...buildTaskkill([group]))
-        .once('error', resolve)
-        .once('exit', resolve)
-    })
+  if (needsTaskkill(group)) await once(spawn(...buildTaskkill([group])), 'exit').catch(() => {})
   signalGroup(group, 'SIGKILL')
 }
 

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { attempt } from 'es-toolkit/util'
 
 /** `cpuMs` includes the children that have exited. `residentBytes` counts a shared page once per process. */
 export type TreeUsage = { cpuMs: number; residentBytes: number }
@@ -6,9 +7,10 @@ export type TreeUsage = { cpuMs: number; residentBytes: number }
 /** Lists a process and its descendants. Outside Linux, lists only the process. */
 export function listProcessTree(pid: number): number[] {
   const tree = [pid]
+  // A process can exit at any time, so each read may fail.
   for (const parent of tree)
-    for (const thread of tryRead(() => readdirSync(`/proc/${parent}/task`)) ?? []) {
-      const children = tryRead(() => readFileSync(`/proc/${parent}/task/${thread}/children`, 'utf8'))
+    for (const thread of attempt(() => readdirSync(`/proc/${parent}/task`))[1] ?? []) {
+      const [, children] = attempt(() => readFileSync(`/proc/${parent}/task/${thread}/children`, 'utf8'))
       tree.push(...(children?.match(/\d+/g) ?? []).map(Number))
     }
   return tree
@@ -31,8 +33,8 @@ type ProcessUsage = { ownCpuMs: number; reapedCpuMs: number; residentBytes: numb
 
 /** Returns undefined if the process is gone, and outside Linux. */
 export function readProcessUsage(pid: number): ProcessUsage | undefined {
-  const stat = tryRead(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
-  return stat === undefined ? undefined : parseProcessStat(stat)
+  const [, stat] = attempt(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
+  return stat === null ? undefined : parseProcessStat(stat)
 }
 
 /** Source: proc_pid_stat(5). */
@@ -44,14 +46,5 @@ export function parseProcessStat(stat: string): ProcessUsage {
     ownCpuMs: (user + system) * 10,
     reapedCpuMs: (reapedUser + reapedSystem) * 10,
     residentBytes: Number(fields[21] ?? 0) * 4096,
-  }
-}
-
-/** A process can exit at any time. */
-function tryRead<Result>(read: () => Result): Result | undefined {
-  try {
-    return read()
-  } catch {
-    return undefined
   }
 }

@@ -1,8 +1,8 @@
+import type { NodeHost, ProgramInstance } from '../../simulator/cluster/program.ts'
 import type { NodePort } from '../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import type { JsonFactory } from '../../simulator/protocol/json-copy.ts'
 import type { Body, Message } from '../../simulator/protocol/message.ts'
-import type { DiscardReason } from '../../simulator/trace/event.ts'
 import type { Inspector } from './inspector.ts'
 
 export type Environment = { readonly [name: string]: string | undefined }
@@ -15,13 +15,8 @@ export type ProcessInfo = { pid: number; env: Environment }
  * its getters or proxy traps and leak host objects to it. Never expose these functions or their errors to the program,
  * because their constructors lead to the host's globals. A returned string is an error for the realm to throw.
  */
-export type HostBridge = {
-  id: string
-  nodeIds: string[]
-  incarnation: number
+export type HostBridge = Omit<NodeHost, 'send' | 'reportOversizedMessage' | 'setTimer' | 'log' | 'fail'> & {
   env: Environment
-  maxMessageBytes: number
-  initTimeoutMs?: number | undefined
   /** See `NodePort`. */
   skipStackTraces: boolean
   /** Creates the host objects that message bodies are copied into. */
@@ -35,13 +30,8 @@ export type HostBridge = {
   ): string | undefined
   reportOversizedMessage(): string | undefined
   setTimer(timer: number, ms: number): string | undefined
-  clearTimer(timer: number): void
-  now(): number
-  uptime(): number
-  random(): number
   /** `stack` is the stack trace of the call. */
   log(text: string, stack?: string): string | undefined
-  keepsLogs(): boolean
   /** Whether the run is being repeated to diagnose a hang, so that lines beyond a log limit should go to `watchLog`. */
   watchesLogs(): boolean
   watchLog(text: string, stack?: string): void
@@ -51,7 +41,6 @@ export type HostBridge = {
   decodeUtf8(bytes: Uint8Array): string
   loadLibrary: LibraryLoader
   fail(activity: string, error: string, stack: string): void
-  dropMessage(reason: DiscardReason): void
   /** Set only while the program's code is being recorded. */
   recordDiscardedReply: ((dest: string, body: Body, size: number) => void) | undefined
 }
@@ -134,25 +123,10 @@ export type LoadedProgram =
   | { kind: 'exports'; exported: unknown }
 
 /** The host's handle to one node incarnation. Arguments are host objects, which the realm must only read. */
-export type RealmInstance = {
+export type RealmInstance = Pick<ProgramInstance, 'receive' | 'fireTimer' | 'query' | 'captureStack'> & {
   /** Returns an error message if the program's default export is invalid. */
   start(program: ProgramFactory, shim?: StdioShim): string | undefined
-  receive(message: Message, contractViolation: string | undefined): void
-  fireTimer(timer: number): void
   /** Fires the next immediate that is part of the current call, if any, and returns its timer for the host to clear. */
   fireImmediate(): number | undefined
   findDueTimer(): number | undefined
-  query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void
-  captureStack(): string
-}
-
-/** The exports of realm/main.ts. */
-export type RealmModule = {
-  boot(bridge: HostBridge): RealmInstance
-  /** Releases all incarnations and their resources. */
-  reset(): void
-  hiddenIntrinsics: object[]
-  reportBuffers(report: (bytes: number, stack: string) => void): void
-  ownsPromise(promise: object): boolean
-  describeRejection(reason: unknown): { error: string; stack: string }
 }

@@ -5,7 +5,7 @@ import { hiddenStandardGlobalNames } from '../program/node-js-names.ts'
 import type { NodeJsHost } from './bridge.ts'
 import type { NodeConsole } from './console.ts'
 import { labelOpaqueObjects } from './inspector.ts'
-import { installNewerBuiltIns } from './newer-built-ins.ts'
+import { define, installNewerBuiltIns } from './newer-built-ins.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
 import { createTimerGlobals, type TimerContext } from './timers.ts'
 
@@ -63,13 +63,13 @@ export function installGlobals(current: () => IncarnationContext): void {
     queueMicrotask,
   }
   for (const [name, value] of Object.entries(globals)) {
-    defineGlobal(name, value)
+    define(globalThis, name, value)
   }
   for (const [module, names] of Object.entries(lazyGlobalNames)) {
     for (const name of names)
       Object.defineProperty(globalThis, name, {
         get: () => Reflect.get(current().loadModule(module), name),
-        set: (value) => defineGlobal(name, value),
+        set: (value) => define(globalThis, name, value),
         configurable: true,
       })
   }
@@ -87,10 +87,6 @@ const lazyGlobalNames = {
   ],
   buffer: ['Buffer', 'atob', 'btoa'],
   url: ['URL', 'URLSearchParams'],
-}
-
-function defineGlobal(name: string, value: unknown): void {
-  Object.defineProperty(globalThis, name, { value, writable: true, configurable: true, enumerable: false })
 }
 
 function createCrypto(random: () => number, rejectFeature: (feature: string) => never): object {
@@ -139,11 +135,7 @@ function createDate(now: () => number): DateConstructor {
   SimulatedDate.prototype = NativeDate.prototype
   Object.defineProperty(SimulatedDate, 'name', { value: 'Date' })
   Object.defineProperty(SimulatedDate, 'length', { value: 7 })
-  Object.defineProperty(NativeDate.prototype, 'constructor', {
-    value: SimulatedDate,
-    writable: true,
-    configurable: true,
-  })
+  define(NativeDate.prototype, 'constructor', SimulatedDate)
   return SimulatedDate as unknown as DateConstructor
 }
 

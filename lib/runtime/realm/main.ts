@@ -35,7 +35,7 @@ import { Timeout } from './timers.ts'
 const { create } = Object
 const { WebAssembly } = globalThis as unknown as Pick<WasmContext, 'WebAssembly'>
 const ErrorConstructor = Error
-const isPromise = Object.prototype.isPrototypeOf.bind(Promise.prototype)
+export const ownsPromise = Object.prototype.isPrototypeOf.bind(Promise.prototype)
 /** Overwrites `RegExp.input`, `RegExp.$1` and the related statics, through which nodes could share state. */
 const clearRegExpStatics = RegExp.prototype.exec.bind(/(?:)/, '')
 
@@ -245,6 +245,7 @@ function createWasmContext(module: object, reusesInstances: boolean): WasmContex
   }
 }
 
+/** Releases all incarnations and their resources. */
 export function reset(): void {
   current = undefined
   inspector = undefined
@@ -252,27 +253,20 @@ export function reset(): void {
   for (const release of releaseCallbacks.splice(0).reverse()) release()
 }
 
-export function ownsPromise(promise: object): boolean {
-  return isPromise(promise)
-}
-
 export function describeRejection(reason: unknown): { error: string; stack: string } {
   return { error: describeError(reason), stack: getStack(reason) }
 }
 
-export function reportBuffers(report: (bytes: number, stack: string) => void): void {
-  countBuffers((bytes, stack) => callHost(() => report(bytes, stack)))
-}
-
 /** Reports the size and stack trace of every buffer allocation, since the heap limit doesn't cover buffers. */
-function countBuffers(report: (bytes: number, stack: string) => void): void {
+export function reportBuffers(report: (bytes: number, stack: string) => void): void {
   const globals = globalThis as unknown as { [name: string]: new (...args: unknown[]) => ArrayBufferView }
   for (const name of Object.getOwnPropertyNames(globalThis)) {
     if (!/.Array$|^ArrayBuffer$/.test(name)) continue
     globals[name] = new Proxy(globals[name] as (typeof globals)[string], {
       construct(target, args, newTarget) {
         const buffer = Reflect.construct(target, args, newTarget)
-        report(buffer.byteLength, `${new Error().stack}`)
+        const stack = `${new Error().stack}`
+        callHost(() => report(buffer.byteLength, stack))
         return buffer
       },
     })

@@ -107,6 +107,7 @@ function defineAccessor(prototype: object, key: PropertyKey, value: unknown): vo
   })
 }
 
-function define(target: object, key: PropertyKey, value: unknown): void {
-  defineProperty(target, key, { value, writable: true, configurable: true })
+/** Defines a property with the attributes of a built-in's. */
+export function define(target: object, key: PropertyKey, value: unknown): void {
+  defineProperty(target, key, { value, writable: true, configurable: true, enumerable: false })
 }

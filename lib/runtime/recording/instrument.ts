@@ -54,17 +54,8 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
     instrumentByType(editor)
   })
 
-  const { sites, counters, localNames, offsets, sources } = table
   draft.insertions.sort((a, b) => a.rank - b.rank)
-  return {
-    code: header + applyEdits(code, draft.insertions),
-    sites,
-    counters,
-    localNames,
-    offsets,
-    functions,
-    sources,
-  }
+  return { ...table, code: header + applyEdits(code, draft.insertions), functions }
 }
 
 type NodeEditor = ReturnType<typeof createNodeEditor>

@@ -18,7 +18,7 @@ type RecordingOptions = RecordingLimit & { auditsWrites?: boolean; stubs?: strin
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each call. A run that threw or
  * exceeded a cap is recorded up to that point, unless it `wasCutOff`.
  *
- * `auditsWrites` adds `end` and `locals` to the calls, and `line` to their changes.
+ * `auditsWrites` adds `locals` to the calls, and `line` to their changes.
  */
 export async function recordCode(
   sandbox: ProgramRunner,

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import vm from 'node:vm'
-import type { RealmModule } from '../realm/bridge.ts'
 import { memoryLimitBytes } from '../sandbox/limits.ts'
+import type { RealmModule } from './realm-pool.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
 /** Typed arrays live outside the heap, so V8's heap limit doesn't cover them. */

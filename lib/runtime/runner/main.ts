@@ -62,7 +62,7 @@ function loadProgram({ plan, watch, isInstrumented }: RunPlanCommand): RealmProg
  */
 async function runPlan(command: RunPlanCommand): Promise<void> {
   const mustShare = hasRealmMark(code, 'shared')
-  const canIsolate = allowsSeparateRealms(command)
+  const canIsolate = !isLargeCluster(command.plan) && !mustShare
   program = loadProgram(command)
   if (canIsolate && needsSeparateRealms(command)) program.isolateRealms()
   program.skipStackTraces = command.watch === undefined
@@ -84,19 +84,11 @@ async function runPlan(command: RunPlanCommand): Promise<void> {
     end = await rerun(program)
   }
   if (rejection !== undefined && !canIsolate) rejection.node = ''
-  sendToParent({
-    kind: 'done',
-    isOverBufferLimit: isOverBufferLimit(),
-    ...(rejection === undefined ? {} : { rejection }),
-  })
+  sendToParent({ kind: 'done', isOverBufferLimit: isOverBufferLimit(), rejection })
   const isClean = end.kind === 'finished' && rejection === undefined
   if (isClean && command.isLive) openRun = { command, program }
   // Clean up last, in parallel with the parent's checks. An aborted Go node leaves nothing behind once its memory is reset.
   else program.release({ reusable: isClean || (program.isGo && !program.hasModifiedRealm) })
-}
-
-function allowsSeparateRealms({ plan }: RunPlanCommand): boolean {
-  return !isLargeCluster(plan) && !hasRealmMark(code, 'shared')
 }
 
 function needsSeparateRealms({ watch }: RunPlanCommand): boolean {

@@ -2,7 +2,7 @@ import vm from 'node:vm'
 import realmSource from 'virtual:realm'
 import { realmScriptName } from '../program/script-names.ts'
 import { enableStagedBuiltIns } from '../program/staged-built-ins.ts'
-import type { LibraryLoader, RealmModule } from '../realm/bridge.ts'
+import type { LibraryLoader } from '../realm/bridge.ts'
 import { createLibraryLoader } from './libraries.ts'
 import { ObjectGraphSnapshot } from './object-graph-snapshot.ts'
 
@@ -11,6 +11,8 @@ enableStagedBuiltIns()
 const realmScript = new vm.Script(`(function () { ${realmSource}\nreturn __realm })()`, {
   filename: realmScriptName,
 })
+
+export type RealmModule = typeof import('../realm/main.ts')
 
 /** `objects` lists the realm's built-ins, collected before any program ran. */
 export type PooledRealm = RealmModule & { context: vm.Context; objects: object[]; loadLibrary: LibraryLoader }

@@ -252,6 +252,7 @@ function createBridge(
   const findFrame = (stack: string | undefined) => stack && (programFrame.exec(stack)?.[0] ?? '')
   const watchLog: HostBridge['watchLog'] = (text, stack) =>
     logWatcher?.watchLog({ text, frame: findFrame(stack) ?? '' })
+  // Spreading `host` would give each bridge its own shape in V8, and slow down every call through it.
   return {
     skipStackTraces,
     id: host.id,

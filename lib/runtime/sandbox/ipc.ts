@@ -69,7 +69,7 @@ export type RunnerMessage =
   /** The run's result. The program may still be executing. */
   | { kind: 'end'; end: RunEnd }
   /** `isOverBufferLimit` also counts buffers that haven't been garbage collected yet. */
-  | { kind: 'done'; isOverBufferLimit: boolean; rejection?: UnhandledRejection }
+  | { kind: 'done'; isOverBufferLimit: boolean; rejection?: UnhandledRejection | undefined }
   | { kind: 'internal-error'; detail: string }
 
 /** One call into the program. `during` names the handler or timer, and `at` is in simulated ms. */

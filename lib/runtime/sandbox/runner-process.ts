@@ -31,8 +31,7 @@ export function wasKilled({ signal }: RunnerExit): boolean {
 export class RunnerProcess {
   readonly #child: ChildProcess
   readonly #settings: ProgramSettings
-  #lineChunks: string[] = []
-  #lineLength = 0
+  #partialLine = ''
   #stderr = ''
   #cpuMs = 0
   /** A reading can take several ticks, which then share it. */
@@ -132,22 +131,14 @@ export class RunnerProcess {
 
   /** Splits the output into lines. `readline` can't limit a line's length. */
   #read(chunk: string): void {
-    if (this.#lineLength > maxLineLength) return
+    if (this.#partialLine.length > maxLineLength) return
     this.chunksReceived++
+    // Scan only the new chunk. V8 concatenates strings without copying them.
     const lines = chunk.split('\n')
-    const rest = lines.pop() as string
-    for (const end of lines) {
-      // Join once, to avoid copying a long line for every chunk.
-      this.#lineChunks.push(end)
-      const text = this.#lineChunks.join('')
-      this.#lineChunks = []
-      this.#lineLength = 0
-      this.#handleLine(text)
-    }
-    if (rest !== '') this.#lineChunks.push(rest)
-    this.#lineLength += rest.length
-    if (this.#lineLength <= maxLineLength) return
-    this.#lineChunks = []
+    lines[0] = this.#partialLine + lines[0]
+    this.#partialLine = lines.pop() as string
+    for (const line of lines) this.#handleLine(line)
+    if (this.#partialLine.length <= maxLineLength) return
     this.onMessage({ kind: 'internal-error', detail: 'it sent more than 64 MB at once' }, 0)
     this.kill()
   }

@@ -22,11 +22,11 @@ export function scheduleFault(fault: Fault, context: FaultContext, { begin, sche
   switch (fault.kind) {
     case 'partition':
       begin(fault.from, () => {
-        network.partition(fault.name, fault.links)
+        network.changePartition('partition', fault.name, fault.links)
         record({ kind: 'partition', name: fault.name, links: fault.links })
       })
       scheduleAt(fault.to, () => {
-        network.heal(fault.name, fault.links)
+        network.changePartition('heal', fault.name, fault.links)
         record({ kind: 'heal', name: fault.name })
       })
       return

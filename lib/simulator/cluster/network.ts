@@ -52,21 +52,14 @@ export class SimNetwork {
 
   /** Called when a message is sent. `Simulation` checks for a partition again when it arrives. */
   decideDelivery({ src, dest, body }: Message): DeliveryOutcome {
-    const {
-      deliveryDelays: deliveryOverrides,
-      seed,
-      rngIds,
-      loss = 0,
-      duplicate,
-      maxPacketBytes,
-    } = this.#plan
+    const { deliveryDelays, seed, rngIds, loss = 0, duplicate, maxPacketBytes } = this.#plan
     const link = this.#getLink(src, dest)
     link.sentCount++
     if (maxPacketBytes !== undefined && envelopeBytes(src, dest, body) > maxPacketBytes)
       return { kind: 'dropped', reason: 'too-large' }
     if (link.partitions.length > 0)
       return { kind: 'dropped', reason: 'partition', by: link.partitions[0] as string }
-    const planned = deliveryOverrides?.[`${link.name}#${link.sentCount}`]
+    const planned = deliveryDelays?.[`${link.name}#${link.sentCount}`]
     if (planned !== undefined)
       return planned.length === 0 ? lostOutcome : { kind: 'delivered', delays: planned.map(toMicros) }
     link.rng ??= createRng(seed, `link ${rngIds?.[src] ?? src}>${rngIds?.[dest] ?? dest}`)
@@ -88,12 +81,9 @@ export class SimNetwork {
     return this.#getLink(src, dest).partitions[0]
   }
 
-  partition(name: string, links: PartitionLinks): void {
-    this.#addPartitionChange('partition', name, links)
-  }
-
-  heal(name: string, links: PartitionLinks): void {
-    this.#addPartitionChange('heal', name, links)
+  changePartition(kind: PartitionChange['kind'], name: string, links: PartitionLinks): void {
+    const sets = links.map(({ from, to }) => ({ from: new Set(from), to: new Set(to) }))
+    this.#partitionChanges.push({ kind, name, links: sets })
   }
 
   addLoss(probability: number): void {
@@ -120,11 +110,6 @@ export class SimNetwork {
     const base = sampleLatency(latency, rng)
     const reorderDelay = reorder !== undefined && rng() < reorder ? rng() * (reorderMs ?? 0) : 0
     return toMicros(base + reorderDelay)
-  }
-
-  #addPartitionChange(kind: PartitionChange['kind'], name: string, links: PartitionLinks): void {
-    const sets = links.map(({ from, to }) => ({ from: new Set(from), to: new Set(to) }))
-    this.#partitionChanges.push({ kind, name, links: sets })
   }
 
   #getLink(src: string, dest: string): Link {

@@ -23,11 +23,10 @@ export type Recorder = {
   beforeRead?(node: string, activity: string, at: number): void
 }
 
-export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; runEnd: RunEnd | undefined } {
+export function createMemoryRecorder(): Recorder & { events: TraceEvent[] } {
   const events: TraceEvent[] = []
   return {
     events,
-    runEnd: undefined,
     record(event) {
       const id = events.length
       const recorded = event as TraceEvent
@@ -35,9 +34,7 @@ export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; runEn
       events.push(recorded)
       return id
     },
-    end(end) {
-      this.runEnd = end
-    },
+    end() {},
     heartbeat() {},
   }
 }

@@ -28,10 +28,6 @@ import type { Recorder, UntimedEvent } from './recorder.ts'
 import { MaelstromServices } from './services.ts'
 
 /** Runs a program against a plan and records every event. Deterministic. */
-export function simulate(plan: Plan, program: NodeProgram, recorder: Recorder): RunEnd {
-  return new Simulation(plan, program, recorder).run()
-}
-
 export class Simulation implements SimContext {
   readonly plan: Plan
   readonly program: NodeProgram

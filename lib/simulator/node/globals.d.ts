@@ -96,6 +96,7 @@ declare global {
   class TextEncoder {
     readonly encoding: 'utf-8'
     encode(text?: string): Uint8Array
+    encodeInto(text: string, destination: Uint8Array): { read: number; written: number }
   }
 
   /** Decodes UTF-8 into strings. */

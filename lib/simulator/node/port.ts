@@ -7,7 +7,7 @@ export type NodePort = {
   initTimeoutMs?: number | undefined
   id: string
   nodeIds: string[]
-  /** Defaults to a copy of `nodeIds` without `id`. */
+  /** Defaults to a copy of `nodeIds` without `id`. A realm must set it, because the default calls an array's method. */
   peers?: string[] | undefined
   /** Sends a copy of `body` with the given IDs. Throws a TypeError with the path of any non-JSON value. */
   send(dest: string, body: object, msgId: number | undefined, inReplyTo: number | undefined): void

@@ -49,7 +49,7 @@ export function createRuntime(port: NodePort): NodeRuntime {
   const node: Api.Node = {
     id: port.id,
     nodeIds: port.nodeIds,
-    peers: port.peers ?? without(port.nodeIds, port.id),
+    peers: port.peers ?? port.nodeIds.filter((id) => id !== port.id),
     on,
     reply(message, body) {
       if (!isMessage(message))
@@ -96,15 +96,6 @@ export function createRuntime(port: NodePort): NodeRuntime {
     setTimer: timers.set,
     clearTimer: timers.clear,
   }
-}
-
-function without(ids: string[], id: string): string[] {
-  const others: string[] = []
-  for (let index = 0; index < ids.length; index++) {
-    const other = ids[index] as string
-    if (other !== id) others[others.length] = other
-  }
-  return others
 }
 
 function isMessage(value: unknown): value is Message {

@@ -4,12 +4,7 @@ import type { NodePort } from './port.ts'
 type Task = { run: () => unknown; everyMs: number | undefined; activity: string }
 
 /** Holds a node's timer callbacks. The port decides when they fire. */
-export type TimerRegistry = {
-  set(ms: number, run: () => unknown, repeat: boolean, activity: string): number
-  clear(timer: number): void
-  fire(timer: number): void
-  createHandle(timer: number): Timer
-}
+export type TimerRegistry = ReturnType<typeof createTimers>
 
 // Captured before the learner's code can replace it.
 const { min } = Math
@@ -27,7 +22,7 @@ export async function reportRejection(
   }
 }
 
-export function createTimers(port: NodePort): TimerRegistry {
+export function createTimers(port: NodePort) {
   const tasks: { [timer: number]: Task } = Object.create(null)
   let lastTimerId = 0
 
@@ -38,7 +33,7 @@ export function createTimers(port: NodePort): TimerRegistry {
   }
 
   return {
-    set(ms, run, repeat, activity) {
+    set(ms: number, run: () => unknown, repeat: boolean, activity: string): number {
       if (typeof run !== 'function')
         throw new TypeError(`${activity} needs a function to call, not ${run === null ? 'null' : typeof run}`)
       const delay = clampDelay(ms) || (repeat ? 1 : 0)
@@ -48,7 +43,7 @@ export function createTimers(port: NodePort): TimerRegistry {
       return timer
     },
     clear,
-    fire(timer) {
+    fire(timer: number): void {
       const task = tasks[timer]
       if (task === undefined) return
       // Reschedule first, so that the interval survives a throw and the task can cancel itself.
@@ -62,7 +57,7 @@ export function createTimers(port: NodePort): TimerRegistry {
         port.fail(error, task.activity)
       }
     },
-    createHandle: (timer) => ({ cancel: () => clear(timer) }),
+    createHandle: (timer: number): Timer => ({ cancel: () => clear(timer) }),
   }
 }
 

@@ -113,10 +113,10 @@ describe('a per-message delivery override', () => {
 
   it('counts messages dropped by a partition in its sequence number', () => {
     const network = createNetwork(plan)
-    network.partition('split', [{ from: ['n1'], to: ['n2'] }])
+    network.changePartition('partition', 'split', [{ from: ['n1'], to: ['n2'] }])
     network.decideDelivery(ping('n1', 'n2'))
     network.decideDelivery(ping('n1', 'n2'))
-    network.heal('split', [{ from: ['n1'], to: ['n2'] }])
+    network.changePartition('heal', 'split', [{ from: ['n1'], to: ['n2'] }])
     expect(network.decideDelivery(ping('n1', 'n2'))).toEqual({ kind: 'delivered', delays: [5000, 200_000] })
   })
 })
@@ -146,9 +146,9 @@ describe('a link’s RNG', () => {
   it('does not advance during a partition', () => {
     const plan: Partial<Plan> = { latency: { kind: 'uniform', min: 0, max: 100 } }
     const network = createNetwork(plan)
-    network.partition('split', [{ from: ['n1'], to: ['n2'] }])
+    network.changePartition('partition', 'split', [{ from: ['n1'], to: ['n2'] }])
     network.decideDelivery(ping('n1', 'n2'))
-    network.heal('split', [{ from: ['n1'], to: ['n2'] }])
+    network.changePartition('heal', 'split', [{ from: ['n1'], to: ['n2'] }])
     expect(network.decideDelivery(ping('n1', 'n2'))).toEqual(
       createNetwork(plan).decideDelivery(ping('n1', 'n2')),
     )
@@ -159,11 +159,11 @@ describe('a partition', () => {
   it('applies in order to links that are first used after it', () => {
     const network = createNetwork({})
     const links = [{ from: ['n1'], to: ['n2', 'n3'] }]
-    network.partition('first', links)
-    network.partition('second', links)
+    network.changePartition('partition', 'first', links)
+    network.changePartition('partition', 'second', links)
     expect(network.findPartition('n1', 'n2')).toBe('first')
-    network.heal('first', links)
-    network.partition('first', links)
+    network.changePartition('heal', 'first', links)
+    network.changePartition('partition', 'first', links)
     expect([network.findPartition('n1', 'n2'), network.findPartition('n1', 'n3')]).toEqual([
       'second',
       'second',
@@ -173,7 +173,7 @@ describe('a partition', () => {
 
   it('never blocks a node’s link to itself', () => {
     const network = createNetwork({})
-    network.partition('split', [{ from: ['n1', 'n2'], to: ['n1', 'n2'] }])
+    network.changePartition('partition', 'split', [{ from: ['n1', 'n2'], to: ['n1', 'n2'] }])
     expect(network.findPartition('n1', 'n1')).toBeUndefined()
     expect(network.findPartition('n1', 'n2')).toBe('split')
   })

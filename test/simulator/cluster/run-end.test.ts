@@ -1,6 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { createMemoryRecorder } from '../../../lib/simulator/cluster/recorder.ts'
-import { simulate } from '../../../lib/simulator/cluster/simulate.ts'
+import { Simulation } from '../../../lib/simulator/cluster/simulate.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import { getHandlerLabel, startupLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
@@ -60,9 +60,11 @@ describe('a run ends', () => {
         start: () => 'exports nothing',
       }),
     }
-    const recorder = createMemoryRecorder()
-    const end = simulate(createPlan({ operations: [request(0, 'n1', 'read')] }), program, recorder)
-    expect([end, recorder.runEnd]).toEqual([{ kind: 'no-program', at: 0, detail: 'exports nothing' }, end])
+    const recorder = { ...createMemoryRecorder(), end: vi.fn() }
+    const plan = createPlan({ operations: [request(0, 'n1', 'read')] })
+    const end = new Simulation(plan, program, recorder).run()
+    expect(end).toEqual({ kind: 'no-program', at: 0, detail: 'exports nothing' })
+    expect(recorder.end.mock.calls).toEqual([[end]])
   })
 })
 
@@ -149,11 +151,11 @@ it('the recorder receives a heartbeat before each step, and exactly one end', ()
   const ends: string[] = []
   const heartbeats: string[] = []
   const plan = createPlan({ nodes: ['n1'], operations: [broadcast(100, 'n1', 1)] })
-  const end = simulate(plan, createInProcessProgram(storeOnlyProgram), {
+  const end = new Simulation(plan, createInProcessProgram(storeOnlyProgram), {
     ...recorder,
     end: ({ kind }) => ends.push(kind),
     heartbeat: (node, during, at) => heartbeats.push(`${at} ${node} ${during}`),
-  })
+  }).run()
   expect([ends, heartbeats]).toEqual([
     [end.kind],
     [`0 n1 ${startupLabel}`, `100 n1 ${getHandlerLabel('broadcast')}`],
