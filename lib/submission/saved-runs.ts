@@ -1,6 +1,6 @@
 // Runs are deterministic, and a trace can take 100 MB, so this saves only what reproduces a run.
 
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { z } from 'zod'
 import { catchUserError } from '../common/user-error.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
@@ -62,7 +62,7 @@ function toSavedFeaturedRun(trace: Trace, { code, sourceMap }: Bundle): SavedFea
 
 /** Unlike `hashBundle`, this covers comments and formatting, which move the lines that a report cites. */
 export function hashBuild({ code, sourceMap }: Build): string {
-  return hash(code + JSON.stringify(sourceMap))
+  return hash('sha256', code + JSON.stringify(sourceMap))
 }
 
 /**
@@ -72,7 +72,6 @@ export function hashBuild({ code, sourceMap }: Build): string {
 export function hashTrace({ events, end }: Trace): string {
   // The number of lines that a stuck handler logged depends on the machine's speed.
   const repeatable = end.kind === 'stuck' ? events.filter(({ kind }) => kind !== 'log') : events
-  return hash(`${repeatable.map(({ kind, at, cause }) => `${kind} ${at} ${cause}`)} ${end.kind} ${end.at}`)
+  const order = repeatable.map(({ kind, at, cause }) => `${kind} ${at} ${cause}`)
+  return hash('sha256', `${order} ${end.kind} ${end.at}`)
 }
-
-const hash = (text: string) => createHash('sha256').update(text).digest('hex')

@@ -1,5 +1,5 @@
 import { formatExactTime, formatTime, formatTimeClause } from '../../common/format.ts'
-import type { ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
+import type { Arrow, ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
 import { getFailureHeading } from '../../report/failure-heading.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
@@ -282,12 +282,7 @@ function isArrivalOf(request: ExplainedEvent, arrival: ExplainedEvent, run: Run)
 }
 
 /** The arrow reaches the receiver. `arrival` is the next entry, if that cites the delivery and so becomes part of the arrow. */
-type DeliveredFlight = {
-  kind: 'delivered'
-  arrow: NonNullable<ExplainedEvent['arrow']>
-  delivery: TraceEvent
-  arrival?: Entry
-}
+type DeliveredFlight = { kind: 'delivered'; arrow: Arrow; delivery: TraceEvent; arrival?: Entry }
 
 type Flight =
   | DeliveredFlight

@@ -50,7 +50,7 @@ export type HistoryRow = {
 }
 
 /** The run goes wrong at the simulated time `at`. Without a failed check's `rule`, only the cells' errors say how. */
-export type Violation = { at: number; rule?: string | undefined; isStar?: boolean }
+export type Violation = { at: number; rule?: string | undefined }
 
 export type HistoryCell = NodeState & { errors: CellError[] }
 

@@ -14,7 +14,6 @@ export type ValueTransmission = {
   sentAt: number
   endsAt: number
   outcome: 'arrives' | DropReason
-  type: string
   /** Includes an ack that was sent as a message of its own. */
   isReply: boolean
   /** The message made its receiver drop the value, but doesn't contain it. */
@@ -45,7 +44,6 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
       sentAt: at,
       endsAt: Infinity,
       outcome: 'arrives',
-      type: body.type,
       isReply: isAck(body),
     }
     const onLink = flow.links.get(`${src} ${dest}`) ?? []

@@ -12,6 +12,7 @@ import { type FrameCell, type FrameColumn, type FrameRow, type TableFrame, toFra
 import { writeHeadline } from './headline.ts'
 import { getLatencyBucketMs, measureLatency } from './latency.ts'
 import { describePartition, listNodeLines } from './nodes.ts'
+import type { WindowOptions } from './window.ts'
 import { describeOmittedItems, describeOmittedNodes, pickItems, sliceAround } from './window.ts'
 
 export type FrameOptions = {
@@ -68,11 +69,7 @@ export function buildTableFrame(network: NetworkView, at: number, options: Frame
 
 type Layout = Omit<TableFrame, 'headline' | 'marks' | 'isUngraded' | 'partition'>
 
-type LayoutOptions = FrameOptions & {
-  maxRows: number
-  selected: ComparedItem | undefined
-  marked: ComparedItem[]
-}
+type LayoutOptions = FrameOptions & WindowOptions
 
 /** Enough for a float with all its digits. */
 const maxLabelWidth = 20

@@ -13,7 +13,7 @@ export function sliceAround<Item>(items: Item[], focus: number, size: number) {
   return { before, visible, after: items.length - before - visible.length }
 }
 
-type WindowOptions = {
+export type WindowOptions = {
   maxRows: number
   selected: ComparedItem | undefined
   /** Worst first. */

@@ -12,20 +12,10 @@ export type ConfusionRow = {
 
 export type ProgramDiagnoses = Omit<ConfusionRow, 'isCorrect'>
 
-/** `isAllCorrect` also requires an example program for every slug. */
-export function buildConfusionMatrix(
-  task: string,
-  slugs: string[],
-  programs: ProgramDiagnoses[],
-): ConfusionMatrix {
+export function buildConfusionMatrix(task: string, programs: ProgramDiagnoses[]): ConfusionMatrix {
+  const slugs = programs.flatMap(({ expected }) => expected ?? [])
   const rows = programs.map((row) => ({ ...row, isCorrect: isDiagnosedCorrectly(row) }))
-  const covered = new Set(rows.map(({ expected }) => expected))
-  return {
-    task,
-    slugs,
-    rows,
-    isAllCorrect: rows.every(({ isCorrect }) => isCorrect) && slugs.every((slug) => covered.has(slug)),
-  }
+  return { task, slugs, rows, isAllCorrect: rows.every(({ isCorrect }) => isCorrect) }
 }
 
 /** Secondary diagnoses are allowed, because one bug can cause the symptoms of another. */

@@ -103,18 +103,14 @@ export async function verifyPrograms(
   for (const file of variantFiles) variants.push(await verifyCorrect(audit, 'variant', file))
 
   const { mistakes, verified } = await verifyMistakes(audit)
-  const confusion = buildConfusionMatrix(
-    task.number,
-    verified.map(({ slug }) => slug),
-    [
-      ...verified.map(({ slug, diagnoses }) => ({ program: slug, expected: slug, diagnoses })),
-      ...[solution, ...variants].map(({ file, diagnoses }) => ({
-        program: path.basename(file),
-        expected: null,
-        diagnoses,
-      })),
-    ],
-  )
+  const confusion = buildConfusionMatrix(task.number, [
+    ...verified.map(({ slug, diagnoses }) => ({ program: slug, expected: slug, diagnoses })),
+    ...[solution, ...variants].map(({ file, diagnoses }) => ({
+      program: path.basename(file),
+      expected: null,
+      diagnoses,
+    })),
+  ])
   return { stub, solution, variants, skipped, mistakes, confusion, defects }
 }
 

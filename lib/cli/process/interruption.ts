@@ -5,16 +5,12 @@ import { runInNewContext } from 'node:vm'
 /** The process received SIGINT, SIGTERM or SIGHUP. */
 export class InterruptedError extends Error {
   override readonly name = 'Interrupted'
-  readonly signal: NodeJS.Signals
+  /** Follows the shell convention, which gives 130 for Ctrl-C. */
+  readonly exitCode: number
 
   constructor(signal: NodeJS.Signals) {
     super(signal)
-    this.signal = signal
-  }
-
-  /** Follows the shell convention, which gives 130 for Ctrl-C. */
-  get exitCode(): number {
-    return 128 + constants.signals[this.signal]
+    this.exitCode = 128 + constants.signals[signal]
   }
 }
 
@@ -31,16 +27,12 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 /** Aborts on the first signal or uncaught error, and ignores later ones. */
 export function listenForInterrupts(source: NodeJS.Process): InterruptListener {
   const controller = new AbortController()
-  let reject = (_: unknown) => {}
-  const interrupted = new Promise<never>((_, rejectPromise) => {
-    reject = rejectPromise
+  const interrupted = new Promise<never>((_, reject) => {
+    controller.signal.addEventListener('abort', () => reject(controller.signal.reason))
   })
   // Avoids an unhandled rejection if nothing is awaiting the promise.
   interrupted.catch(() => {})
-  const abort = (reason: unknown) => {
-    reject(reason)
-    controller.abort(reason)
-  }
+  const abort = (reason: unknown) => controller.abort(reason)
   const interrupt = (signal: NodeJS.Signals) => abort(new InterruptedError(signal))
   for (const signal of signals) source.on(signal, interrupt)
   source.on('uncaughtException', abort).on('unhandledRejection', abort)

@@ -2,13 +2,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { UserError } from '../../common/user-error.ts'
 import { adviseRebuild } from './advice.ts'
-import {
-  type BuildState,
-  inspectBuild,
-  isClone,
-  readSourceStamps,
-  type SourceStamp,
-} from './inspect-build.ts'
+import { hasChanged, hasPackages, isClone, readSourceStamps, type SourceStamp } from './inspect-build.ts'
 
 /** The build that this process loaded, if it runs from a clone. */
 let loaded: { root: string; stamps: SourceStamp[] | undefined; checkedAt: number } | undefined
@@ -17,27 +11,25 @@ let loaded: { root: string; stamps: SourceStamp[] | undefined; checkedAt: number
 export function requireCurrentBuild(root: string): void {
   if (!isClone(root)) return
   const build = { root, checkedAt: Date.now(), stamps: readSourceStamps(root) }
-  const problem = describeProblem(root, inspectBuild(root, build.stamps))
+  const problem = findBuildProblem(root, build.stamps)
   if (problem !== undefined) throw new UserError('stale-build', problem, 3)
   loaded = build
 }
 
-function describeProblem(root: string, state: BuildState): string | undefined {
-  switch (state.kind) {
-    case 'current':
-      return undefined
-    case 'incomplete':
-      return `The workbench's build is incomplete.\n${adviseRebuild(root, 'npm run build')}`
-    case 'needs-packages':
-      return `The workbench's packages are missing or out of date.\n${adviseRebuild(root, 'npm ci && npm run build')}`
-    case 'stale':
-      return `The workbench's build is out of date, because ${state.file} changed.\n${adviseRebuild(root, 'npm run build')}`
-  }
+/** Compares a clone with the stamps of a build. Returns undefined if the build is current. */
+function findBuildProblem(root: string, stamps: SourceStamp[] | undefined): string | undefined {
+  const changed = (stamps ?? []).filter((stamp) => hasChanged(root, stamp)).map(([file]) => file)
+  if (!hasPackages(root) || changed.includes('package-lock.json'))
+    return `The workbench's packages are missing or out of date.\n${adviseRebuild(root, 'npm ci && npm run build')}`
+  const advice = adviseRebuild(root, 'npm run build')
+  if (stamps === undefined) return `The workbench's build is incomplete.\n${advice}`
+  if (changed.length === 0) return undefined
+  return `The workbench's build is out of date, because ${changed[0]} changed.\n${advice}`
 }
 
 /** Returns an error if the clone was updated under this process. That also explains errors such as a missing chunk. */
 export function detectUpdate(): UserError | undefined {
-  if (loaded === undefined || inspectBuild(loaded.root, loaded.stamps).kind === 'current') return undefined
+  if (loaded === undefined || findBuildProblem(loaded.root, loaded.stamps) === undefined) return undefined
   return new UserError('updated', 'The workbench was updated while it was running. Restart it.', 3)
 }
 

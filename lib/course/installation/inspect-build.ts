@@ -5,12 +5,6 @@ import { join } from 'node:path'
 /** A file that dist/ was compiled from, as bin/build/source-digest.mjs records it. */
 export type SourceStamp = [file: string, mtimeMs: number, sha256: string]
 
-export type BuildState =
-  | { kind: 'current' }
-  | { kind: 'incomplete' }
-  | { kind: 'needs-packages' }
-  | { kind: 'stale'; file: string }
-
 /** An installed package has no sources, so its build can't be stale. */
 export const isClone = (root: string) => existsSync(join(root, 'lib'))
 
@@ -23,17 +17,8 @@ export function readSourceStamps(root: string): SourceStamp[] | undefined {
   }
 }
 
-/** Compares a clone with the stamps of a build. Every command waits for this, so it reads only files with a new mtime. */
-export function inspectBuild(root: string, stamps: SourceStamp[] | undefined): BuildState {
-  if (!hasPackages(root)) return { kind: 'needs-packages' }
-  if (stamps === undefined) return { kind: 'incomplete' }
-  const changed = stamps.filter((stamp) => hasChanged(root, stamp)).map(([file]) => file)
-  if (changed.includes('package-lock.json')) return { kind: 'needs-packages' }
-  const [file] = changed
-  return file === undefined ? { kind: 'current' } : { kind: 'stale', file }
-}
-
-function hasChanged(root: string, [file, mtimeMs, sha256]: SourceStamp): boolean {
+/** Every command waits for this, so it reads only a file with a new mtime. */
+export function hasChanged(root: string, [file, mtimeMs, sha256]: SourceStamp): boolean {
   const path = `${root}/${file}`
   try {
     if (statSync(path).mtimeMs === mtimeMs) return false
@@ -44,7 +29,7 @@ function hasChanged(root: string, [file, mtimeMs, sha256]: SourceStamp): boolean
 }
 
 /** esbuild is the only package that isn't bundled. */
-function hasPackages(root: string): boolean {
+export function hasPackages(root: string): boolean {
   const folders = createRequire(join(root, 'package.json')).resolve.paths('esbuild') ?? []
   return folders.some((folder) => existsSync(join(folder, 'esbuild')))
 }

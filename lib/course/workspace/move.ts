@@ -3,20 +3,10 @@
  * open files and shells follow it. The new place is recorded before the rename, and the old path becomes a link after it.
  * If the process is killed in between, the next `start` finds the workspace by that record, and makes the link.
  */
-import {
-  accessSync,
-  constants,
-  lstatSync,
-  readdirSync,
-  renameSync,
-  type Stats,
-  statSync,
-  symlinkSync,
-} from 'node:fs'
+import { accessSync, constants, lstatSync, readdirSync, renameSync, statSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { ignoreUserError } from '../../common/user-error.ts'
 import { linkFolderTo } from './clone-link.ts'
-import { getErrorCode, withDiskErrors } from './disk-error.ts'
+import { getErrorCode, ignoreDiskError } from './disk-error.ts'
 import { recognizeWorkspace } from './find.ts'
 import { findLostReference, listLinksToRetarget, type Move, type Reference } from './outside-references.ts'
 import { ensureFolder } from './paths.ts'
@@ -86,18 +76,14 @@ function retargetLink(folder: string, { file, target }: Reference): void {
   renameSync(temporary, file)
 }
 
-const tryStat = (path: string): Stats | undefined =>
-  ignoreUserError(() => withDiskErrors(path, () => lstatSync(path, { throwIfNoEntry: false })))
+const isFree = (path: string): boolean => ignoreDiskError(() => lstatSync(path)) === undefined
 
-const isFree = (path: string): boolean => tryStat(path) === undefined
-
-export const isRealFolder = (path: string): boolean => tryStat(path)?.isDirectory() === true
+export const isRealFolder = (path: string): boolean =>
+  ignoreDiskError(() => lstatSync(path))?.isDirectory() === true
 
 /** Searches below `folder`, without following links. Of `node_modules`, which is large, it checks only the top level. */
 export function listWorkspacesIn(folder: string): string[] {
-  const entries = ignoreUserError(() =>
-    withDiskErrors(folder, () => readdirSync(folder, { withFileTypes: true })),
-  )
+  const entries = ignoreDiskError(() => readdirSync(folder, { withFileTypes: true }))
   return (entries ?? [])
     .filter((entry) => entry.isDirectory() && !['.git', stateFolderName].includes(entry.name))
     .flatMap(({ name }) => {

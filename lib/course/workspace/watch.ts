@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import { ignoreUserError } from '../../common/user-error.ts'
 import { getLanguage } from '../track/languages.ts'
@@ -96,23 +97,14 @@ export async function* watchChanges(
   signal: AbortSignal,
 ): AsyncGenerator<AbortSignal> {
   let change = new AbortController()
-  change.abort()
-  let wake = () => {}
-  const stop = watch(() => {
-    change.abort()
-    wake()
-  })
-  signal.addEventListener('abort', () => wake())
+  const stop = watch(() => change.abort())
+  const aborted = once(signal, 'abort')
   try {
     while (!signal.aborted) {
-      if (change.signal.aborted) {
-        change = new AbortController()
-        yield change.signal
-      } else {
-        await new Promise<void>((resolve) => {
-          wake = resolve
-        })
-      }
+      change = new AbortController()
+      const changed = once(change.signal, 'abort')
+      yield change.signal
+      await Promise.race([changed, aborted])
     }
   } finally {
     stop()

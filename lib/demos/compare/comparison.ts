@@ -84,9 +84,7 @@ export type ComparisonProgress = { finished: number; total: number }
 
 export type ComparisonResult = Omit<Comparison, 'trials'> & { seed: number; trials: ComparisonTrialResult[] }
 
-export type ComparisonTrialResult = {
-  name: string
-  title: string
+export type ComparisonTrialResult = Pick<ComparisonTrial, 'name' | 'title'> & {
   explanation?: string | undefined
   metrics: Omit<ComparisonMetric, 'measure'>[]
   /** The means: one row per contender and one column per metric. Null if the measured event didn't happen in every run. */

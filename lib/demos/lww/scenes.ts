@@ -1,3 +1,4 @@
+import { uniqBy } from 'es-toolkit/array'
 import type { ConflictMode } from '../../rules/checks/store/versions.ts'
 import type { LwwDemo } from './demo.ts'
 import {
@@ -70,11 +71,7 @@ function findGossipEvents({
   const changes = [...lww.replicaChanges, ...vv.replicaChanges].filter(
     (change) => !writeKeys.has(keyOf(change)),
   )
-  return [...new Map(changes.map((change) => [keyOf(change), change])).values()].map(({ node, at }) => ({
-    kind: 'gossip',
-    at,
-    node,
-  }))
+  return uniqBy(changes, keyOf).map(({ node, at }) => ({ kind: 'gossip', at, node }))
 }
 
 function getStateAt({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<CartsByReplica> {

@@ -81,8 +81,6 @@ export function addOutcome(tally: Tally, planned: PlannedRun, outcome: Confirmed
       return { ...cancelRuns(tally, [planned]), unfairPlans: [...tally.unfairPlans, outcome.plan] }
     case 'abandoned':
       return addAbandonedRun(tally, planned.plan)
-    default:
-      return outcome satisfies never
   }
 }
 

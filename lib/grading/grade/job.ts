@@ -1,22 +1,18 @@
 import { getLanguage } from '../../course/track/languages.ts'
 import type { Amount } from '../../course/track/limits.ts'
-import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
-import type { Grader } from '../../rules/grader/grader.ts'
 import type { Debrief, PassedPrograms } from '../../rules/grader/lesson.ts'
 import type { PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { isLimitRun } from '../../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { uniqueById } from '../evaluate/evaluate.ts'
+import type { GradingContext } from '../evaluate/fairness.ts'
 import type { MaxCaps } from '../evaluate/heavy-runs.ts'
 
-export type GradeOptions = {
-  task: Task
-  grader: Grader
+export type GradeOptions = GradingContext & {
   /** Absolute path of the program. */
   file: string
   /** Whether `file` is the unedited stub. */
@@ -31,7 +27,6 @@ export type GradeOptions = {
   execution?: Execution
   /** The same seed gives the same report, apart from its duration. */
   seed: number
-  sandbox: ProgramRunner
   /** A monotonic clock in ms, for the report's duration. */
   now(): number
   onEvent?: (event: GradeEvent) => void

@@ -133,7 +133,7 @@ function renderRounds(results: FanoutResults, style: RenderOptions): string[] {
       ...wrapSimple(describeAccuracy(results), style.width),
     ],
     query.showsFormulas ? oneSenderBound : '',
-    renderRoundCurve(informed, alive, style, { height: 8, caption: 'nodes informed, expected' }),
+    renderRoundCurve(informed, alive, style),
   ])
 }
 

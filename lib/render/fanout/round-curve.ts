@@ -3,19 +3,19 @@ import { pickLevelGlyph } from '../chart/level-glyph.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 
 const maxWidth = 72
+const rows = 6
+const caption = 'nodes informed, expected'
 
-/** A filled step curve of `informed[r]`, the informed nodes after round r. `height` includes the axis and its labels. */
+/** A filled step curve of `informed[r]`, the informed nodes after round r. */
 export function renderRoundCurve(
   informed: readonly number[],
   total: number,
   { width, paint, symbols }: RenderOptions,
-  { height, caption }: { height: number; caption: string },
 ): string[] {
   const lastRound = Math.max(1, informed.length - 1)
   const topLabel = formatMetric(total)
   const columns = Math.min(width, maxWidth) - topLabel.length - 2
-  const rows = height - 2
-  if (columns < 8 || rows < 1) return []
+  if (columns < 8) return []
   const heights = Array.from({ length: columns }, (_, column) => {
     const round = Math.min(informed.length - 1, Math.floor((column / (columns - 1)) * lastRound))
     return ((informed[round] ?? 0) / Math.max(1, total)) * rows * symbols.levels.length
@@ -31,7 +31,7 @@ export function renderRoundCurve(
     )
   }
   const margin = ' '.repeat(topLabel.length - 1)
-  const labels = renderAxisLabels('round 0', `round ${lastRound}`, caption, columns)
+  const labels = renderAxisLabels('round 0', `round ${lastRound}`, columns)
   return [
     ...lines,
     `${margin}0 ${symbols.axis.corner}${symbols.axis.horizontal.repeat(columns)}`,
@@ -39,7 +39,7 @@ export function renderRoundCurve(
   ]
 }
 
-function renderAxisLabels(start: string, end: string, caption: string, width: number): string {
+function renderAxisLabels(start: string, end: string, width: number): string {
   const available = width - start.length - end.length - 4
   const middle = available < caption.length ? '' : `  ${caption}`
   return start + middle + end.padStart(width - start.length - middle.length)

@@ -1,20 +1,7 @@
-import { Chalk, type ChalkInstance } from 'chalk'
+import { Chalk } from 'chalk'
 
 /** A semantic text style. Color must never be the only way information is conveyed. */
-export type Tone =
-  | 'good'
-  | 'bad'
-  | 'star'
-  | 'warn'
-  | 'fresh'
-  | 'accent'
-  | 'strong'
-  | 'title'
-  | 'quiet'
-  | 'code'
-  | 'keyword'
-  | 'literal'
-  | 'selected'
+export type Tone = keyof typeof styles
 
 /** Styles text without changing its content or width. */
 export type Paint = (tone: Tone, text: string) => string
@@ -45,7 +32,7 @@ export function shouldUseColor(env: { readonly [name: string]: string | undefine
 // Callers decide whether to use color; see `shouldUseColor`.
 const chalk = new Chalk({ level: 1 })
 
-const styles: Record<Tone, ChalkInstance> = {
+const styles = {
   good: chalk.green,
   bad: chalk.red,
   star: chalk.yellow,

@@ -3,17 +3,14 @@ import { type KeyMistake, mistakeFile, repairedFile } from '../../course/study/k
 import { type DiffHunk, diffPrograms } from '../../course/study/program-diff.ts'
 import type { Task } from '../../course/track/task.ts'
 import { listNamedMistakes } from '../mistakes/data-mistakes.ts'
+import type { Mistake } from '../mistakes/mistake.ts'
 import { loadGrader } from './load-grader.ts'
 
-export type KnownMistake = {
+export type KnownMistake = Pick<Mistake, 'slug' | 'title' | 'cause' | 'fix'> & {
   /** The task that has the example program. */
   task: Task
   /** The numbers of all tasks whose graders detect it. A mistake about unusual data is listed only under `task`. */
   tasks: string[]
-  slug: string
-  title: string
-  cause: string
-  fix: string
   /** Absolute path of an example program that makes this mistake. */
   program: string
   /** Set if the task has a challenge with the same slug, on that program. */

@@ -86,8 +86,9 @@ export class VersionedWorkload {
 
   /** Sets the mode on every node at time 0. */
   setMode(mode: ConflictMode): void {
+    const body = { type: 'set_mode', mode }
     for (const node of this.nodes)
-      this.#addRequest({ at: 0, client: this.#nextClient(), node, isSetup: true }, { type: 'set_mode', mode })
+      this.operations.push({ at: 0, client: this.#nextClient(), node, isSetup: true, body })
   }
 
   /** Returns the write's version vector. Omit `context` for a blind write. */
@@ -102,7 +103,7 @@ export class VersionedWorkload {
     const vc = { ...context, [meta.client]: counter + 1 }
     this.#set(meta.node, key, [...versions.filter((old) => !dominatesOrEquals(vc, old.vc)), { vc, value }])
     this.#keys.add(key)
-    this.#addRequest(meta, { type: 'vv_write', key, value, context })
+    this.operations.push({ ...meta, body: { type: 'vv_write', key, value, context } })
     return vc
   }
 
@@ -113,7 +114,7 @@ export class VersionedWorkload {
 
   read(at: number, node: string, key: string): void {
     this.#keys.add(key)
-    this.#addRequest({ at, client: this.#nextClient(), node }, { type: 'vv_read', key })
+    this.operations.push({ at, client: this.#nextClient(), node, body: { type: 'vv_read', key } })
   }
 
   /** Reads every key on every node. */
@@ -128,10 +129,6 @@ export class VersionedWorkload {
       const merged = findMaximalVersions([...versions])
       for (const node of this.nodes) this.#set(node, key, merged)
     }
-  }
-
-  #addRequest(meta: RequestMeta & { isSetup?: true }, body: PlannedOperation['body']): void {
-    this.operations.push({ ...meta, body })
   }
 
   /** Each read gets its own client so that none blocks. IDs start at c101 to leave room for the writers. */

@@ -1,11 +1,9 @@
 import { applyEdits, type Edit } from '../../runtime/program/syntax-tree.ts'
-
-/** `path` is relative to the program's folder. */
-export type PackageFile = { path: string; text: string }
+import type { SourceFile } from '../program-snapshot.ts'
 
 /** The rest of a Go program. */
 export type GoPackage = {
-  files: PackageFile[]
+  files: SourceFile[]
   /** The sources of the packages that it imports from its own module. They may register handlers too. */
   imported: string[]
   /** Whether it would build in the other task's folder. */

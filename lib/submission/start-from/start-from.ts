@@ -12,7 +12,8 @@ import { resetTask } from '../../course/workspace/reset.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
-import { mergeGoStub, type PackageFile, type RequestChanges } from './merge-go-stub.ts'
+import type { SourceFile } from '../program-snapshot.ts'
+import { mergeGoStub, type RequestChanges } from './merge-go-stub.ts'
 import { mergeStub } from './merge-stub.ts'
 import { readGoPackage, readProgram } from './read-program.ts'
 import { listHandledTypes, parseProgram } from './syntax.ts'
@@ -21,10 +22,10 @@ import { listHandledTypes, parseProgram } from './syntax.ts'
  * The learner's program alone, their program with parts of the stub, or the stub with their program in a comment.
  * `files` are the rest of a Go package, which belong beside `text`.
  */
-export type StartingProgram = { kind: 'copied' | 'merged' | 'commented'; text: string; files?: PackageFile[] }
+export type StartingProgram = { kind: 'copied' | 'merged' | 'commented'; text: string; files?: SourceFile[] }
 
 /** The learner's `program`, moved to the new task. `text` is undefined if it couldn't be given that task's handlers. */
-type Adaptation = { program: string; text: string | undefined; files?: PackageFile[] }
+type Adaptation = { program: string; text: string | undefined; files?: SourceFile[] }
 
 /** Replaces the file of `to` with the current program of `from`, in that program's language. */
 export async function startTaskFrom(

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { buildConfusionMatrix, type ProgramDiagnoses } from '../../../lib/authoring/audit/confusion-matrix.ts'
 import { renderConfusionMatrix } from '../../../lib/render/print/dev-check-text.ts'
 
-const slugs = ['no-dedup', 'one-shot']
 const diagnoses: ProgramDiagnoses[] = [
   { program: 'no-dedup', expected: 'no-dedup', diagnoses: ['no-dedup', 'one-shot'] },
   { program: 'one-shot', expected: 'one-shot', diagnoses: ['one-shot'] },
@@ -13,7 +12,7 @@ const withDiagnoses = (program: string, detected: string[]) =>
 
 describe('buildConfusionMatrix', () => {
   it('passes if every primary diagnosis matches and correct programs have none', () => {
-    expect(buildConfusionMatrix('1.1', slugs, diagnoses).isAllCorrect).toBe(true)
+    expect(buildConfusionMatrix('1.1', diagnoses).isAllCorrect).toBe(true)
   })
 
   it.each([
@@ -21,19 +20,15 @@ describe('buildConfusionMatrix', () => {
     ['a mistake goes undiagnosed', 'one-shot', []],
     ['a correct program gets a diagnosis', 'solution.ts', ['one-shot']],
   ])('fails if %s', (_, program, detected) => {
-    const { isAllCorrect, rows } = buildConfusionMatrix('1.1', slugs, withDiagnoses(program, detected))
+    const { isAllCorrect, rows } = buildConfusionMatrix('1.1', withDiagnoses(program, detected))
     expect(isAllCorrect).toBe(false)
     expect(rows.filter(({ isCorrect }) => !isCorrect).map((row) => row.program)).toEqual([program])
-  })
-
-  it('fails if a mistake has no program', () => {
-    expect(buildConfusionMatrix('1.1', [...slugs, 'no-program'], diagnoses).isAllCorrect).toBe(false)
   })
 })
 
 it("renders a row per program and a column per mistake, with each diagnosis's rank", () => {
   expect(
-    renderConfusionMatrix(buildConfusionMatrix('1.1', slugs, withDiagnoses('solution.ts', ['one-shot']))),
+    renderConfusionMatrix(buildConfusionMatrix('1.1', withDiagnoses('solution.ts', ['one-shot']))),
   ).toEqual([
     '1.1 diagnosis   1  2',
     ' 1 no-dedup     1  2',

@@ -6,7 +6,7 @@ import { findPackageRoot } from '../../../course/track/root.ts'
 import { readDesigns } from '../../../course/track/solutions.ts'
 import { ignoreDiskError } from '../../../course/workspace/disk-error.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
-import { cachePath } from '../../../course/workspace/workspace.ts'
+import { listRunIds } from '../../../course/workspace/runs.ts'
 import { loadComparisons } from '../../../demos/compare/load.ts'
 import { parseRunId } from '../../../report/run-id.ts'
 import { loadKnownMistakes } from '../../../rules/grader/known-mistakes.ts'
@@ -152,9 +152,7 @@ async function listTaskChallenges(args: string[]): Promise<string[]> {
 function listSavedRuns(cwd: string): Candidate[] {
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) return []
-  // The folder doesn't exist until a task is graded.
-  const files = ignoreDiskError(() => readdirSync(cachePath(workspace, 'runs'))) ?? []
-  const names = files.map((name) => name.replace(/\.json$/, ''))
+  const names = ignoreDiskError(() => listRunIds(workspace)) ?? []
   return names.filter(parseRunId).map((value) => ({ value, description: 'saved run' }))
 }
 

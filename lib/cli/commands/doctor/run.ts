@@ -24,20 +24,19 @@ export async function run({ context }: Invocation, extra?: ExtraRequirements): P
   const { paint, width, symbols } = context.style
   const labels = { ok: paint('good', 'ok    '), note: paint('warn', 'note  '), error: paint('bad', 'not ok') }
   let errors = 0
-  const report = ({ kind, text }: HealthStatus) => {
-    if (kind === 'error') errors++
-    context.print(...wrapIndented(`${labels[kind]}  `, text, width))
+  const report = (status: HealthStatus | undefined) => {
+    if (status === undefined) return
+    if (status.kind === 'error') errors++
+    context.print(...wrapIndented(`${labels[status.kind]}  `, status.text, width))
   }
   // bin/workbench.mjs has already rejected an unsupported Node.js.
   report({ kind: 'ok', text: `Node ${process.versions.node}` })
   report(checkInstallation(extra?.files))
   report(await checkSandbox(() => openSandbox(context), context.now))
-  if (extra) report(await extra.check())
+  report(await extra?.check())
   report(checkWorkspace(context.cwd))
-  const link = checkLink(context.cwd)
-  if (link) report(link)
-  const go = checkGo(context.cwd)
-  if (go) report(go)
+  report(checkLink(context.cwd))
+  report(checkGo(context.cwd))
   report(checkCompiler())
   report(checkEditor(context.env))
   report(checkTerminal(context))

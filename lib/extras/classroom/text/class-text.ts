@@ -94,14 +94,9 @@ function renderTaskTotals(
   learners: ClassOverview['learners'],
   { width, symbols }: RenderOptions,
 ): string[] {
-  const labels = learners.flatMap(({ standings }) =>
-    standings
-      .filter((standing) => standing.task === task)
-      .map((standing) => getStandingBadge(standing, symbols).label),
-  )
-  const counts = [...new Set(labels)].map(
-    (label) => `${label} (${labels.filter((other) => other === label).length})`,
-  )
+  const own = learners.flatMap(({ standings }) => standings.filter((standing) => standing.task === task))
+  const byLabel = groupBy(own, (standing) => getStandingBadge(standing, symbols).label)
+  const counts = [...byLabel].map(([label, { length }]) => `${label} (${length})`)
   return wrapIndented(`${padEnd(task, columnWidth)} `, `${title}: ${counts.join(', ')}`, width)
 }
 

@@ -12,8 +12,7 @@ import { explainDataRace } from '../../../report/data-race.ts'
 import { planRuns } from '../../../rules/grader/planned-runs.ts'
 import type { DataRace } from '../../../simulator/trace/event.ts'
 import { listRacePlans, type RaceChecker } from '../workloads/race-check.ts'
-import type { RaceCheck } from '../workloads/race-outcome.ts'
-import { describeRaceCheck } from '../workloads/race-outcome.ts'
+import { describeRaceCheck, type RaceCheck } from '../workloads/race-outcome.ts'
 import { toTestSettings } from '../workloads/settings.ts'
 
 /** `grade` for `--race`. The check comes before the simulation, so that no pass is announced and then withdrawn. */

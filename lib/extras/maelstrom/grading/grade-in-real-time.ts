@@ -1,3 +1,4 @@
+import { omit } from 'es-toolkit/object'
 import { toArray } from '../../../common/lazy-list.ts'
 import { describeAmount } from '../../../course/track/limits.ts'
 import { addDebrief } from '../../../grading/grade/grade.ts'
@@ -92,12 +93,12 @@ export async function gradeInRealTime(
     ...graded,
     report: {
       ...report,
-      ...(endedIn && { endedIn: omitReplayId(endedIn) }),
+      ...(endedIn && { endedIn: omit(endedIn, ['replay']) }),
       ...(originalExercise && {
         originalExercise: { ...originalExercise, commandLine: options.commandLine },
       }),
       checks: report.checks.map((check) => ({
-        ...omitReplayId(skipUnconfirmedStar(check, lastRuns.get(check.scenario))),
+        ...omit(skipUnconfirmedStar(check, lastRuns.get(check.scenario)), ['replay']),
         ...(check.required && check.status === 'passed' && partlyTested.has(check.id) && heldSoFar),
         ...(options.grader.checks.every(
           ({ id, modes }) => id !== check.id || modes.includes('exact-timing'),
@@ -133,13 +134,6 @@ export function findPartlyTestedChecks({ checks, scenarios }: Grader, runs: Plan
     part.modes.includes('exact-timing') ||
     (part.namesScenarios && part.scenarios.some((name) => omitted.includes(name)))
   return new Set(checks.filter(isPartlyTested).map(({ id }) => id))
-}
-
-function omitReplayId<Run extends { replay?: string | undefined }>({
-  replay: _,
-  ...run
-}: Run): Omit<Run, 'replay'> {
-  return run
 }
 
 /** Small scenarios always run. Running all the large ones would take minutes. */

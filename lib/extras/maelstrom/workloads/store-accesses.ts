@@ -1,3 +1,4 @@
+import { attempt } from 'es-toolkit/util'
 import { MaelstromServices } from '../../../simulator/cluster/services.ts'
 import { canonicalJson } from '../../../simulator/protocol/canonical-json.ts'
 import { isService, type Json } from '../../../simulator/protocol/message.ts'
@@ -65,15 +66,7 @@ export function findView(accesses: StoreAccess[], node: string, { sent }: Operat
 /** The numbers in a stored value, with their paths. Programs also store numbers and objects as JSON strings. */
 export function listNumbers(value: Json | undefined, path = ''): { path: string; number: number }[] {
   if (typeof value === 'number') return [{ path, number: value }]
-  if (typeof value === 'string') return listNumbers(parseJson(value), path)
+  if (typeof value === 'string') return listNumbers(attempt(() => JSON.parse(value))[1], path)
   if (typeof value !== 'object' || value === null) return []
   return Object.entries(value).flatMap(([name, field]) => listNumbers(field, `${path}/${name}`))
-}
-
-function parseJson(text: string): Json | undefined {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }

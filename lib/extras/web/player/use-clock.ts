@@ -3,19 +3,13 @@ import { positionToTime, timeToPosition } from '../../../render/viewer/timeline.
 import { browser } from './browser.ts'
 import type { PlayerClock, RunData } from './run-data.ts'
 
-export type ClockControls = {
-  at: number
-  step: number
-  isPlaying: boolean
-  seek(clock: PlayerClock): void
-  togglePlay(): void
-}
+export type ClockControls = ReturnType<typeof useClock>
 
 /** With reduced motion, playback jumps to a keyframe this often instead of animating. */
 const jumpIntervalMs = 700
 
 /** The one clock that every view of a run follows. `step` is -1 before the first step. */
-export function useClock({ timeline, initial, steps }: RunData): ClockControls {
+export function useClock({ timeline, initial, steps }: RunData) {
   const [clock, setClock] = useState(initial)
   /** The position that playback started from, while it's playing. */
   const [origin, setOrigin] = useState<number>()

@@ -68,8 +68,8 @@ export function listRowTexts(table: History, symbols: Symbols): RowText[] {
 }
 
 /** The same heading as in the failure's report. */
-function describeViolation({ rule, isStar }: Violation, symbols: Symbols): string | undefined {
-  const { glyph, label } = getCheckBadge({ status: 'failed', required: !isStar }, symbols)
+function describeViolation({ rule }: Violation, symbols: Symbols): string | undefined {
+  const { glyph, label } = getCheckBadge({ status: 'failed', required: true }, symbols)
   return rule && `${glyph || label} ${sanitize(rule)}`
 }
 
@@ -145,7 +145,7 @@ export function renderHistory(table: History, style: RenderOptions, view: Histor
       ...(omission ? wrapIndented(indent, paint('quiet', omission), width) : []),
       ...above.map((line, number) => ((number === 0 ? timeLabel : indent) + line).trimEnd()),
       ...lines,
-      ...(verdict ? wrap(paint(row.violation?.isStar ? 'warn' : 'bad', verdict), width) : []),
+      ...(verdict ? wrap(paint('bad', verdict), width) : []),
     ]
   }
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../common/collections.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { IndexedTrace } from '../memoize-per-run.ts'
 
@@ -17,18 +18,14 @@ export type GossipRound = {
  * Sending only to the node whose message is being handled counts as a response, not a round.
  */
 export function findGossipRounds({ trace, index }: IndexedTrace): GossipRound[] {
-  const rounds = new Map<number | undefined, GossipRound>()
-  for (const sent of index.serverMessages) {
-    if (!isForward(sent)) continue
-    const { src, dest, cause, at } = sent.event
+  const byCause = groupBy(index.serverMessages.filter(isForward), ({ event }) => event.cause)
+  return [...byCause.values()].flatMap((sends) => {
+    const { src: node, cause, at } = sends[0].event
     const trigger = trace.events[cause ?? -1]
     const triggeredBy = trigger?.kind === 'deliver' ? trigger.src : undefined
-    const round = rounds.get(cause)
-    if (round === undefined) rounds.set(cause, { node: src, at, sends: [sent], peers: [dest], triggeredBy })
-    round?.sends.push(sent)
-    if (round && !round.peers.includes(dest)) round.peers.push(dest)
-  }
-  return [...rounds.values()].filter(({ peers, triggeredBy }) => peers.some((peer) => peer !== triggeredBy))
+    const peers = [...new Set(sends.map(({ event }) => event.dest))]
+    return peers.some((peer) => peer !== triggeredBy) ? { node, at, sends, peers, triggeredBy } : []
+  })
 }
 
 /** A round's destinations, excluding the node that triggered it. */
