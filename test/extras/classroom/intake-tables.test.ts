@@ -34,6 +34,18 @@ it.each([
   ])
 })
 
+it.each([
+  ['100.00', 100],
+  ['12,5', 12.5],
+  ['1.00E+02', 100],
+  ['１００', 100],
+  ['', undefined],
+  ['Pass', undefined],
+])('reads the maximum grade "%s"', (cell, expected) => {
+  const text = `Identifier;Email address;Maximum Grade\nParticipant 1;a@x;${cell}`
+  expect(readWorksheet(save(text)).maxGrade).toBe(expected)
+})
+
 it('finds the date of a grade under a heading with full-width parentheses', () => {
   const text = 'Identifier,Email address,Grade,Last modified （grade）\nParticipant 1,a@x,,Monday'
   expect(readWorksheet(save(text)).participants[0]?.modified).toBe('Monday')

@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import { z } from 'zod'
 import { UserError } from '../../../common/user-error.ts'
 import type { Participant, Worksheet } from '../records/records.ts'
 import { isGarbled, readPrintableRows } from './mapping.ts'
@@ -63,7 +64,7 @@ export function readWorksheet(file: string): Worksheet {
     }
   })
   const maximum = rows[0]?.cells[findColumn(maximumHeading) ?? -1] ?? ''
-  const maxGrade = /^\d+([.,]\d+)?$/.test(maximum) ? Number(maximum.replace(',', '.')) : undefined
+  const maxGrade = z.coerce.number().positive().safeParse(maximum.normalize('NFKC').replace(',', '.')).data
   return { name: basename(file), participants, sources: [], headings, maxGrade }
 }
 
