@@ -16,6 +16,22 @@ it.each(['big.js', 'imports-big.js'])('refuses %s, which needs a source file of 
   await expectUsageError(['grade', '0.1', '--file', file], /big\.js is too large.*4 MB/, cwd)
 })
 
+it.each([
+  ['package.json', 'node/echo.js'],
+  ['go.mod', 'node/main.go'],
+])('refuses a %s of over 4 MB above %s', async (manifest, file) => {
+  const cwd = createTempDir({ [manifest]: '', [file]: echo })
+  // A sparse file, which is too long to fit in a string.
+  truncateSync(path.join(cwd, manifest), 2 ** 30)
+  await expectUsageError(['grade', '0.1', '--file', file], new RegExp(`${manifest} is too large.*4 MB`), cwd)
+})
+
+it("names the limit if a workspace's package.json is over 4 MB", async () => {
+  const cwd = await createDirWithWorkspace()
+  writeFileSync(path.join(cwd, 'gossip-workspace', 'package.json'), '{}'.padEnd(4_194_305))
+  expect((await runWorkbench('start', { cwd })).stderr).toMatch(/package\.json\s+is\s+too\s+large/)
+})
+
 it("doesn't build a source file of over 4 MB, whichever command asks", async () => {
   const file = path.join(createTempDir({ 'big.js': padTo(4_194_305) }), 'big.js')
   expect(await bundleProgram(file)).toMatchObject({ error: { message: expect.stringContaining('4 MB') } })

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { describeOversizedSource } from '../../common/source-size.ts'
 import { UserError } from '../../common/user-error.ts'
 import { readIfExists, withDiskErrors } from './disk-error.ts'
 import { linkFolder, linkName } from './link-package.ts'
@@ -45,6 +46,8 @@ export async function declareLink(workspace: Workspace): Promise<boolean> {
 
 function readManifest(workspace: Workspace) {
   const path = manifestPath(workspace)
+  const oversized = describeOversizedSource(path)
+  if (oversized !== undefined) throw new UserError('invalid-manifest', oversized)
   const text = readIfExists(path)?.toString()
   if (text === undefined) return undefined
   try {

@@ -1,10 +1,11 @@
 import { accessSync, constants, readFileSync, statSync } from 'node:fs'
-import { extname } from 'node:path'
+import { dirname, extname, join } from 'node:path'
 import { describeOversizedSource } from '../../common/source-size.ts'
 import { UserError } from '../../common/user-error.ts'
 import { getErrorCode, toDiskError } from './disk-error.ts'
 import { readFileFormat } from './file-format.ts'
 import { describeFolder, findGoMainFiles } from './folder-advice.ts'
+import { listAncestors } from './paths.ts'
 import { listProgramSources } from './program-sources.ts'
 
 /** Throws a UserError unless `file` is a readable, nonempty source file, and neither it nor a file that it imports is too large. */
@@ -16,7 +17,9 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
     if (!stats.isFile()) throw new UserError('not-a-file', `${file} is a pipe or device. Use a regular file.`)
     accessSync(file, constants.R_OK)
     const isSource = extensions.includes(extname(file).toLowerCase())
-    if (isSource) for (const source of listProgramSources(file)) checkSourceSize(source)
+    // The bundler parses the manifest of every enclosing folder.
+    const manifests = listAncestors(dirname(file)).map((folder) => join(folder, 'package.json'))
+    if (isSource) for (const source of [...listProgramSources(file), ...manifests]) checkSourceSize(source)
     const format = readFileFormat(file)
     // Running it anyway would surprise users who rely on the sandbox.
     if (format.kind === 'binary' && format.isGo)

@@ -54,6 +54,7 @@ function listGoDependencies(file: string): string[] {
   const root = listAncestors(folder).find((parent) => existsSync(join(parent, 'go.mod')))
   if (root === undefined) return []
   const manifest = join(root, 'go.mod')
+  if (statSync(manifest).size > maxSourceBytes) return [manifest]
   const [, module] = /^module\s+"?([^\s"]+)/m.exec(readFileSync(manifest, 'utf8')) ?? []
   const packages = [...readFileSync(file, 'utf8').matchAll(/"([^"\s]+)"/g)].flatMap(([, name = '']) =>
     `${name}/`.startsWith(`${module}/`) ? [join(root, name.slice(module?.length))] : [],
