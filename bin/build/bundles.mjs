@@ -16,7 +16,7 @@ const sharedOptions = /** @satisfies {import('esbuild').BuildOptions} */ ({
   bundle: true,
   format: /** @type {const} */ ('esm'),
   platform: /** @type {const} */ ('node'),
-  target: 'node20',
+  target: 'node26',
   outdir: 'dist',
   metafile: true,
   write: false,

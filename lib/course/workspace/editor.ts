@@ -1,5 +1,5 @@
 import { win32 } from 'node:path'
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 import which from 'which'
 import { UserError } from '../../common/user-error.ts'
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { UserError } from '../../common/user-error.ts'
 import { goModuleFolder } from '../track/languages.ts'
 import { readExerciseFile } from '../track/root.ts'
@@ -33,6 +33,6 @@ export function listGoModuleFiles(folder: string): Record<string, () => string> 
 /** Returns 0 if Go doesn't run. */
 function readGoMinorVersion(): number {
   const env = { ...process.env, GOTOOLCHAIN: 'local' }
-  const { stdout } = spawn.sync('go', ['version'], { cwd: tmpdir(), env, encoding: 'utf8' })
+  const { stdout } = spawnSync('go', ['version'], { cwd: tmpdir(), env, encoding: 'utf8' })
   return Number(/go1\.(\d+)/.exec(stdout ?? '')?.[1] ?? 0)
 }

@@ -1,5 +1,6 @@
 // The values and keys of every task's runs. "Values" in exercises/protocol.md says what a program must accept.
-import { type Arbitrary, double, integer, jsonValue, sample, string } from 'fast-check'
+import { type Arbitrary, double, integer, jsonValue, Random, string } from 'fast-check'
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus'
 import type { Json, Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import { pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
@@ -66,8 +67,14 @@ const hardToEncode: Value[] = [
   1e21,
 ]
 
-const draw = <T>(rng: Rng, arbitrary: Arbitrary<T>, count: number) =>
-  sample(arbitrary, { seed: randInt(rng, 0, 2 ** 31 - 1), numRuns: count, unbiased: true })
+/** fast-check's `sample` is asynchronous, and a plan is built synchronously. */
+function draw<T>(rng: Rng, arbitrary: Arbitrary<T>, count: number): T[] {
+  const source = xorshift128plus(randInt(rng, 0, 2 ** 31 - 1))
+  return Array.from({ length: count }, () => {
+    source.jump()
+    return arbitrary.generate(new Random(source), undefined).value
+  })
+}
 
 /** Finds what the lists above don't think of. */
 const drawArbitraryValues = (rng: Rng): Value[] => [

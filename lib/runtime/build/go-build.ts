@@ -6,7 +6,7 @@ import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 import { UserError } from '../../common/user-error.ts'
 import { findExecutable } from '../process/find-executable.ts'
 import { getGroupId, killGroupsSync, spawnGroup } from '../process/process-group.ts'

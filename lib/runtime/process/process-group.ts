@@ -1,7 +1,7 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import spawn from 'cross-spawn'
+import { spawn, spawnSync } from 'cross-spawn'
 
 // A group is a process and its descendants: a process group on POSIX, and a process tree on Windows. Its ID is the
 // argument for `process.kill`.
@@ -37,7 +37,7 @@ export async function killGroup(group: number | undefined): Promise<void> {
 /** For exit handlers, which can't wait. */
 export function killGroupsSync(groups: Iterable<number | undefined>): void {
   const ids = [...groups].filter((group) => group !== undefined)
-  if (ids.some(needsTaskkill)) spawn.sync(...buildTaskkill(ids.filter(needsTaskkill)))
+  if (ids.some(needsTaskkill)) spawnSync(...buildTaskkill(ids.filter(needsTaskkill)))
   for (const group of ids) signalGroup(group, 'SIGKILL')
 }
 

@@ -8,6 +8,7 @@ const maxLineLength = 500
 /** `line` and `column` are 1-based. */
 export function formatCodeFrame(source: string, line: number, column: number): string {
   const clipped = source.replace(/.+/g, (text) => text.slice(0, maxLineLength))
-  const start = column > maxLineLength ? { line } : { line, column }
+  // Babel counts columns from 0, and marks the whole line if there is none, although its types require one.
+  const start = { line, column: (column > maxLineLength ? undefined : column - 1) as number }
   return codeFrameColumns(clipped, { start }, { linesAbove: 2, linesBelow: 2 })
 }

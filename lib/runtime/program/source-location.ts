@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { SourceMap } from 'node:module'
+import { SourceMap, type SourceMapPayload } from 'node:module'
 import path from 'node:path'
 import type { ExitSite } from '../../simulator/trace/event.ts'
 import { isGoProgram } from './go-code.ts'
@@ -8,7 +8,15 @@ import { programScriptName } from './script-names.ts'
 import { findPackageName } from './unsupported.ts'
 
 /** The learner's program as one script. */
-export type Bundle = { file: string; code: string; sourceMap: ConstructorParameters<typeof SourceMap>[0] }
+export type Bundle = {
+  file: string
+  code: string
+  /** The standard allows a source to be null, but esbuild's never is. */
+  sourceMap: Omit<SourceMapPayload, 'sources' | 'sourcesContent'> & {
+    sources: string[]
+    sourcesContent: string[]
+  }
+}
 
 export const emptySourceMap = {
   version: 3,
