@@ -65,7 +65,7 @@ export async function attachDebugger(url: string) {
       const method = isStarted ? 'Debugger.resume' : 'Runtime.runIfWaitingForDebugger'
       socket.send(JSON.stringify({ id: ++lastId, method }))
       isStarted = true
-      const [pause]: [Debugger.PausedEventDataType | undefined] = (await pauses.next()).value
+      const pause: Debugger.PausedEventDataType | undefined = (await pauses.next()).value?.[0]
       const frame = pause?.callFrames[0]
       if (frame === undefined) return undefined
       const params = { callFrameId: frame.callFrameId, expression, returnByValue: true }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { expect, it } from 'vitest'
 import { abbreviateLine, abbreviateValue } from '../../lib/common/abbreviate.ts'
@@ -31,7 +31,7 @@ const toSeen = (printed: string) =>
     .replace(/[`\p{Cf}]/gu, '')
     .replace(/\s+/g, ' ')
 
-it('prints near-duplicates differently, intact and within any width', () => {
+it('prints near-duplicates differently, intact and within any width', async () => {
   const property = fc.property(twins, width, fc.boolean(), (pair, columns, isNested) => {
     const printed = pair.map((value) =>
       abbreviateValue(formatValue(isNested ? { a: [value] } : value), columns),
@@ -41,24 +41,24 @@ it('prints near-duplicates differently, intact and within any width', () => {
     for (const value of printed) expect(stringWidth(value)).toBeLessThanOrEqual(columns)
     expect(new Set(formatDifference(pair[0], pair[1]).map(toSeen)).size).toBe(2)
   })
-  fc.assert(property, options)
+  await fc.assert(property, options)
 })
 
-it('prints JSON that parses to the value', () => {
+it('prints JSON that parses to the value', async () => {
   const unpadded = text.filter((value) => !value.includes('........'))
-  fc.assert(
+  await fc.assert(
     fc.property(unpadded, (value) => JSON.parse(formatJson(value)) === value),
     options,
   )
 })
 
-it('gives a string one checksum in sentences, cells and variables', () => {
+it('gives a string one checksum in sentences, cells and variables', async () => {
   const property = fc.property(text, width, (middle, columns) => {
     const value = 'a'.repeat(70) + middle
     const forms = [formatValue(value), formatJson(value), formatRecorded(formatPrimitive(value))]
     expect(new Set(forms.map((form) => abbreviateValue(form, columns).slice(-5))).size).toBe(1)
   })
-  fc.assert(property, options)
+  await fc.assert(property, options)
 })
 
 it('shortens the strings of a line first, and never cuts inside a value', () => {

@@ -1,6 +1,6 @@
 // Properties of the shipped programs that no grader requires, but that a learner who copies one relies on.
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { contract as storeContract } from '../../exercises/5-beyond-the-track/6-bounded-packets/grader/scenarios.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
@@ -64,7 +64,7 @@ describe.each([
     return JSON.stringify(node.sent.at(-1)?.body)
   }
 
-  it('ignores order and duplicates, and changes if one value is replaced', () => {
+  it('ignores order and duplicates, and changes if one value is replaced', async () => {
     const value = fc.oneof(
       fc.nat(9),
       fc.nat(9).map(String),
@@ -76,7 +76,7 @@ describe.each([
       expect(computeDigest([...set.toReversed(), ...set])).toBe(computeDigest(set))
       expect(computeDigest(values.slice(0, -1))).not.toBe(computeDigest(set))
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
   // Random values rarely expose a weak hash. Similar ones do, because their hashes partly cancel out.

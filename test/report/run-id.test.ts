@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatRunId, parseRunId } from '../../lib/report/run-id.ts'
 
@@ -13,7 +13,7 @@ describe('a run ID', () => {
     )
   })
 
-  it('round-trips through formatting and parsing', () => {
+  it('round-trips through formatting and parsing', async () => {
     const word = fc.stringMatching(/^[a-z0-9]{1,6}$/)
     const runs = fc.record({
       task: fc
@@ -23,7 +23,7 @@ describe('a run ID', () => {
       seed: fc.maxSafeNat(),
       shrunk: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(runs, (run) => {
         expect(parseRunId(formatRunId(run))).toEqual(run)
       }),

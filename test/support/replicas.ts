@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Run } from '../../lib/rules/checks/run.ts'
 import type { MergeLawsSpec } from '../../lib/rules/checks/values/merge-laws.ts'
 import { definePlans } from '../../lib/rules/scenarios/define-plans.ts'

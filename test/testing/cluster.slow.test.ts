@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Cluster, ClusterOptions } from '../../lib/testing/api.ts'
 import { createCluster, grade } from '../../lib/testing/main.ts'
@@ -104,7 +104,7 @@ describe('faults', () => {
       latencyMs: { min: 0, max: 30 },
       duplicate: 0.2,
     })
-    const steps = fc.sample(fc.tuple(fc.constantFrom(...calls), node, fc.nat(2000)), { numRuns: 80 })
+    const steps = await fc.sample(fc.tuple(fc.constantFrom(...calls), node, fc.nat(2000)), { numRuns: 80 })
     for (const [call, node, n] of steps) {
       const before = cluster.trace
       await call(cluster, node, n).catch(({ code }) => expect([0, 'wrong-node-state']).toContain(code))

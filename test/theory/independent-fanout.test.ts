@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { computeSingleSenderMiss, findSingleSenderFanout } from '../../lib/theory/independent-fanout.ts'
 
@@ -35,11 +35,11 @@ describe('the one-sender bound', () => {
     expect(computeSingleSenderMiss({ nodes: 25, rounds: 5 }, 15)).toBeCloseTo(0.007416, 6)
   })
 
-  it('finds the smallest sufficient fanout, within rounding error', () => {
+  it('finds the smallest sufficient fanout, within rounding error', async () => {
     const nodes = fc.integer({ min: 2, max: 80 })
     const rounds = fc.integer({ min: 1, max: 8 })
     const target = fc.double({ min: 0.001, max: 0.999, noNaN: true })
-    fc.assert(
+    await fc.assert(
       fc.property(nodes, rounds, target, (nodes, rounds, target) => {
         const fanout = findSingleSenderFanout({ nodes, rounds }, target)
         expect(computeSingleSenderMiss({ nodes, rounds }, fanout)).toBeLessThanOrEqual(1 - target + 1e-14)

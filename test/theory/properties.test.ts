@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { GossipParams } from '../../lib/theory/exact/gossip-params.ts'
 import { enumerate } from './enumeration.ts'
@@ -20,54 +20,54 @@ const clusters = fc
 const models = fc.constantFrom('forever' as const, 'once' as const)
 const roundCounts = fc.integer({ min: 1, max: 7 })
 
-function assertProperty(
+async function assertProperty(
   property: (params: GossipParams, rounds: number, model: 'forever' | 'once') => void,
   numRuns = 150,
 ) {
-  fc.assert(fc.property(clusters, roundCounts, models, property), { numRuns })
+  await fc.assert(fc.property(clusters, roundCounts, models, property), { numRuns })
 }
 
 describe('pAll', () => {
-  it('never decreases with a larger fanout', () => {
-    assertProperty((params, rounds, model) => {
+  it('never decreases with a larger fanout', async () => {
+    await assertProperty((params, rounds, model) => {
       fc.pre(params.fanout < params.nodes - 1)
       const largerFanout = solveExact({ ...params, fanout: params.fanout + 1 }, rounds, model)
       expect(largerFanout.pAll).toBeGreaterThanOrEqual(solveExact(params, rounds, model).pAll - epsilon)
     })
   })
 
-  it('never decreases with more rounds', () => {
-    assertProperty((params, rounds, model) => {
+  it('never decreases with more rounds', async () => {
+    await assertProperty((params, rounds, model) => {
       const [earlier, later] = [solveExact(params, rounds, model), solveExact(params, rounds + 1, model)]
       expect(later.pMiss).toBeLessThanOrEqual(earlier.pMiss + epsilon)
       expect(later.missed).toBeLessThanOrEqual(earlier.missed + epsilon)
     })
   })
 
-  it('never increases with more loss', () => {
-    assertProperty((params, rounds, model) => {
+  it('never increases with more loss', async () => {
+    await assertProperty((params, rounds, model) => {
       const lossier = solveExact({ ...params, loss: params.loss + (1 - params.loss) / 4 }, rounds, model)
       expect(lossier.pMiss).toBeGreaterThanOrEqual(solveExact(params, rounds, model).pMiss - epsilon)
     })
   })
 
-  it('and pMiss sum to 1', () => {
-    assertProperty((params, rounds, model) => {
+  it('and pMiss sum to 1', async () => {
+    await assertProperty((params, rounds, model) => {
       const { pAll, pMiss } = solveExact(params, rounds, model)
       expect(pAll + pMiss).toBeCloseTo(1, 12)
     })
   })
 
-  it('is never higher for "once" than for "forever"', () => {
-    assertProperty((params, rounds) => {
+  it('is never higher for "once" than for "forever"', async () => {
+    await assertProperty((params, rounds) => {
       expect(solveExact(params, rounds, 'once').pAll).toBeLessThanOrEqual(
         solveExact(params, rounds, 'forever').pAll + epsilon,
       )
     })
   })
 
-  it('reaches its final value within one round per node for "once"', () => {
-    assertProperty((params) => {
+  it('reaches its final value within one round per node for "once"', async () => {
+    await assertProperty((params) => {
       expect(solveExact(params, 'inf', 'once').pAll).toBeCloseTo(
         solveExact(params, params.nodes, 'once').pAll,
         11,
@@ -77,8 +77,8 @@ describe('pAll', () => {
 })
 
 describe('the expected fraction of informed live nodes', () => {
-  it('never increases when another node crashes', () => {
-    assertProperty((params, rounds) => {
+  it('never increases when another node crashes', async () => {
+    await assertProperty((params, rounds) => {
       fc.pre(params.crashed < params.nodes - 2)
       // Excludes the source, which is always informed.
       const informedFraction = (cluster: GossipParams) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { editDistance } from '../../../lib/course/track/closest-matches.ts'
 
@@ -19,9 +19,9 @@ describe('editDistance', () => {
     expect(editDistance('x'.repeat(2000), 'gossip')).toBe(Infinity)
   })
 
-  it('is symmetric and at most the length of the longer string', () => {
+  it('is symmetric and at most the length of the longer string', async () => {
     const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 8 })
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, (a, b) => {
         expect(editDistance(a, b)).toBe(editDistance(b, a))
         expect(editDistance(a, b)).toBeLessThanOrEqual(Math.max(a.length, b.length))

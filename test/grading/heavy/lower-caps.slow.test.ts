@@ -1,5 +1,5 @@
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import { maxCaps } from '../../../lib/grading/evaluate/heavy-runs.ts'
@@ -59,7 +59,7 @@ it.each([
   const gradeWith = await createGrading(task, program)
   expect(await gradeWith(unchanged)).toBe('violated')
   await fc.assert(
-    fc.asyncProperty(lowerCaps, async (caps) => {
+    fc.property(lowerCaps, async (caps) => {
       expect(await gradeWith(caps)).not.toBe('passed')
     }),
     parameters,
@@ -70,7 +70,7 @@ it.each(['1.5', '3.3', '4.4'])('lowering a cap never makes the solution to %s fa
   const gradeWith = await createGrading(task, 'solution.ts')
   const verdicts = new Set<string>()
   await fc.assert(
-    fc.asyncProperty(lowerCaps, async (caps) => {
+    fc.property(lowerCaps, async (caps) => {
       // A read that doesn't fit in one message is unreadable, and no correct read comes near the real limit of 1 MB.
       fc.pre(caps.plan.messageBytes === undefined)
       const verdict = await gradeWith(caps)

@@ -26,6 +26,7 @@ async function findStrykerEdits(source: string): Promise<Edit[]> {
     {
       plugins: null,
       ignorers: [],
+      legacyDecorators: false,
       excludedMutations: ['StringLiteral', 'ObjectLiteral', 'ArrayDeclaration'],
     },
   )

@@ -1,5 +1,5 @@
 // Plays generated actions on our solutions. The second source is what each node replies to a client's reads.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { buildRunHistory } from '../../../lib/analysis/history/run-history.ts'
 import { buildLiveNetworkView, type NetworkView } from '../../../lib/analysis/propagation/network-view.ts'
@@ -259,7 +259,7 @@ it.each(['1.5', '2.3', '3.2', '3.4', '4.1', '4.2', '4.3', '4.4', '4.5', '5.1', '
     }
     const moves = fc.array(move, { minLength: 4, maxLength: 16, size: 'max' })
     const endTimes = fc.constantFrom(settleMs, settleMs, settleMs, 1000, 6000)
-    await fc.assert(fc.asyncProperty(moves, endTimes, check), {
+    await fc.assert(fc.property(moves, endTimes, check), {
       examples: knownPlans[number] ?? [],
       numRuns: plansPerTask,
       seed: seed + 1000 * Number(number),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   buildTimeline,
@@ -25,8 +25,8 @@ describe('a timeline', () => {
     expect([positionToTime(timeline, 0), positionToTime(timeline, 1)]).toEqual([100, 120])
   })
 
-  it('is monotonic', () => {
-    fc.assert(
+  it('is monotonic', async () => {
+    await fc.assert(
       fc.property(anyTimes, anyPosition, anyPosition, (times, a, b) => {
         const timeline = buildTimeline(times)
         const [early, late] = [Math.min(a, b), Math.max(a, b)]
@@ -35,8 +35,8 @@ describe('a timeline', () => {
     )
   })
 
-  it('round-trips between time and position', () => {
-    fc.assert(
+  it('round-trips between time and position', async () => {
+    await fc.assert(
       fc.property(anyTimes, anyPosition, (times, position) => {
         const timeline = buildTimeline(times)
         for (const keyframe of timeline)

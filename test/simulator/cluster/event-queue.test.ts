@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EventQueue, toMicros, toMs } from '../../../lib/simulator/cluster/event-queue.ts'
 
 describe('the event queue', () => {
-  it('orders entries by time, then by insertion', () => {
-    fc.assert(
+  it('orders entries by time, then by insertion', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20)), (times) => {
         const queue = new EventQueue<{ at: number; order: number }>()
         const entries = times.map((at, order) => ({ at, order }))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { copyBody, matchesCopy, modifiedPrototypeMessage } from '../../../lib/simulator/protocol/json-copy.ts'
 import type { Body, Json } from '../../../lib/simulator/protocol/message.ts'
@@ -6,8 +6,8 @@ import type { Body, Json } from '../../../lib/simulator/protocol/message.ts'
 const sizeLimit = 1_000_000
 
 describe('copyBody', () => {
-  it('preserves any JSON body', () => {
-    fc.assert(
+  it('preserves any JSON body', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (fields) => {
         const body = JSON.parse(JSON.stringify({ ...fields, type: 'any' }))
         expect(copy(body)).toEqual(body)
@@ -16,8 +16,8 @@ describe('copyBody', () => {
     )
   })
 
-  it('matches a JSON round trip', () => {
-    fc.assert(
+  it('matches a JSON round trip', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const body = { type: 'any', value, omitted: undefined }
         expect(JSON.stringify(copy(body))).toBe(JSON.stringify(body))

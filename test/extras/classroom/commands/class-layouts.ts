@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { readStub } from '../../../../lib/course/track/stubs.ts'
 import { workspaceFiles } from '../../../../lib/course/workspace/templates.ts'

@@ -2,7 +2,7 @@
 // Set CLASS_RUNS=1000 to try more sequences, and TEST_SEED to try others.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { zipSync } from 'fflate'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WorkerLauncher, type WorkerResult } from '../../../../lib/extras/classroom/worker-launcher.ts'
@@ -288,7 +288,7 @@ it("counts each learner's best attempt after any sequence of runs", {
     maxCommands: 14,
     size: 'max',
   })
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom<Platform>('moodle', 'canvas', 'classroom', 'numbered'),
     // With two tasks, a program must be named after its task.
     fc.constantFrom('0.1', '0.1 1.1'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { shrinkFailure } from '../../../../lib/grading/shrink/shrink.ts'
 import { checkMergeLaws, findMergeViolation } from '../../../../lib/rules/checks/values/merge-laws.ts'
@@ -42,8 +42,8 @@ describe('four updates in every order, with duplicates', () => {
 describe('arbitrary updates in every order, with duplicates', () => {
   const settings = { numRuns: 40 }
 
-  it.each(Object.entries(correctReplicas))('never fail for %s', (_, main) => {
-    fc.assert(
+  it.each(Object.entries(correctReplicas))('never fail for %s', async (_, main) => {
+    await fc.assert(
       fc.property(arbitraryStates, (updates) => {
         expect(checkHistories(main, allHistories(updates)).kind).not.toBe('fails')
       }),
@@ -51,12 +51,14 @@ describe('arbitrary updates in every order, with duplicates', () => {
     )
   })
 
-  it.each(Object.entries(buggyReplicas))('produce a counterexample for %s', (_, main) => {
-    const result = fc.check(
+  it.each(Object.entries(buggyReplicas))('produce a counterexample for %s', async (_, main) => {
+    const result = fc.assert(
       fc.property(arbitraryStates, (updates) => checkHistories(main, allHistories(updates)).kind !== 'fails'),
       settings,
     )
-    expect(result.failed).toBe(true)
+    await expect(result).rejects.toMatchObject({
+      cause: { message: expect.stringContaining('returning false') },
+    })
   })
 })
 
