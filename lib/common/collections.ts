@@ -3,23 +3,11 @@ import { mean } from 'es-toolkit/math'
 
 export { mean, meanBy, sum } from 'es-toolkit/math'
 
-/**
- * Like `Map.groupBy`, which Node 20 lacks. Groups are in order of first appearance, and never empty.
- * es-toolkit's version turns keys into strings, so it would merge the values 1 and "1".
- */
-export function groupBy<Item, Key>(
+/** Typed to say that a group is never empty. */
+export const groupBy = Map.groupBy as <Item, Key>(
   items: Iterable<Item>,
   getKey: (item: Item) => Key,
-): Map<Key, [Item, ...Item[]]> {
-  const groups = new Map<Key, [Item, ...Item[]]>()
-  for (const item of items) {
-    const key = getKey(item)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [item])
-    else group.push(item)
-  }
-  return groups
-}
+) => Map<Key, [Item, ...Item[]]>
 
 /** `[a, b, c]` gives `[[a, b], [b, c]]`. */
 export function pairwise<Item>(items: readonly Item[]): [Item, Item][] {

@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, mkdirSync, realpathSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { getErrorCode, ignoreDiskError } from './disk-error.ts'
+import { ignoreDiskError } from './disk-error.ts'
 
 /** Returns an absolute path followed by each of its parents, nearest first. */
 export function listAncestors(path: string): string[] {
@@ -31,14 +31,6 @@ export function findBrokenLink(path: string): string | undefined {
   return listAncestors(path).find((ancestor) => !existsSync(ancestor) && isLink(ancestor))
 }
 
-/** Replaces recursive `mkdirSync`, which misreports a read-only disk as ENOENT on Node 20. */
 export function ensureFolder(path: string): void {
-  try {
-    mkdirSync(path)
-  } catch (error) {
-    if (isFolder(path)) return
-    if (getErrorCode(error) !== 'ENOENT' || dirname(path) === path) throw error
-    ensureFolder(dirname(path))
-    ensureFolder(path)
-  }
+  mkdirSync(path, { recursive: true })
 }
