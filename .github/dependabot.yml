@@ -11,8 +11,7 @@ updates:
     groups:
       minor-and-patch:
         update-types: [minor, patch]
-    # Many packages (Ink, Commander, Vitest) drop Node.js 20 in a later major version, so upgrade majors by hand.
-    # CI's `npm ci --engine-strict` rejects a smaller update that drops it.
+    # A major version can change behavior that no type shows, so upgrade those by hand.
     ignore:
       - dependency-name: '*'
         update-types: ['version-update:semver-major']

@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run check
@@ -30,18 +30,16 @@ jobs:
   # .ci/run has the list of checks and their prerequisites. This job hasn't run on GitHub yet.
   check-all:
     if: github.event_name == 'push'
-    name: Node ${{ matrix.node }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.27'
       # Ubuntu's AppArmor policy blocks the user namespaces that bubblewrap needs.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       # The script installs the prerequisites as root, and then tests as another user.
@@ -62,7 +60,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: node dist/workbench.js grade 1.1 --file solutions/1-naive-broadcast/1-basic-broadcast/solution.ts
