@@ -4,13 +4,11 @@
 // through dist/workbench.js. Node.js 12 must be able to parse this file.
 import { fileURLToPath } from 'node:url'
 
-const minNodeVersion = '20.19'
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-const [minMajor = 0, minMinor = 0] = minNodeVersion.split('.').map(Number)
+const minNodeVersion = 26
 // Bun and Deno imitate Node.js, but lack the permission flags and vm contexts that the sandbox relies on.
 const otherRuntime = ['Bun', 'Deno'].find((name) => name.toLowerCase() in process.versions)
 
-if (otherRuntime || major < minMajor || (major === minMajor && minor < minMinor)) {
+if (otherRuntime || Number.parseInt(process.versions.node, 10) < minNodeVersion) {
   const runtime = otherRuntime || `Node ${process.versions.node}`
   console.error(`Gossip Workbench needs Node ${minNodeVersion} or later, but was started with ${runtime}.`)
   console.error('Install Node.js from https://nodejs.org, then start the workbench with it.')

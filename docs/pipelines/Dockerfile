@@ -10,7 +10,7 @@
 # The three security options let bubblewrap create namespaces and mount /proc. See ../teaching.md.
 # The image has no Go toolchain, so add one if your learners submit Go. Without a network, their modules must be vendored,
 # or already verified in a writable GOCACHE.
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 RUN apt-get update && apt-get install -y --no-install-recommends bubblewrap && rm -rf /var/lib/apt/lists/*
 COPY gossip-workbench-*.tgz /tmp/workbench.tgz
 RUN npm install --global /tmp/workbench.tgz && rm /tmp/workbench.tgz

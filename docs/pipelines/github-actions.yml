@@ -25,7 +25,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y bubblewrap
       # Ubuntu forbids the user namespaces that bubblewrap needs.
@@ -52,7 +52,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - uses: actions/download-artifact@v8
         with:

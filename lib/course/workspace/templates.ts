@@ -11,7 +11,7 @@ saving its file grades it.
 ## Install the workbench
 
 The workbench isn't on npm, and a package there with a similar name isn't ours.
-You need Node.js 20.19 or later, and the workbench's tarball. To make one, run
+You need Node.js 26 or later, and the workbench's tarball. To make one, run
 \`npm ci\` and \`npm pack\` in a clone of the workbench's repository. Then:
 
     npm install --global path/to/gossip-workbench-<version>.tgz
@@ -41,7 +41,7 @@ so it fails until you solve that task. Run it from this folder:
 
 That works as is if you run the workbench from a clone. Otherwise, first install vitest:
 
-    npm install --save-dev vitest@4
+    npm install --save-dev vitest@5
 `
 
 /** Guards against a command that was copied from the guides while the workspace has no node_modules. */
