@@ -13,8 +13,8 @@ updates:
         update-types: [minor, patch]
     # A major version can change behavior that no type shows, so upgrade those by hand.
     ignore:
-      - dependency-name: '*'
-        update-types: ['version-update:semver-major']
+      - dependency-name: "*"
+        update-types: ["version-update:semver-major"]
 
   - package-ecosystem: github-actions
     directory: /

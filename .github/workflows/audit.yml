@@ -3,7 +3,7 @@ name: Audit
 
 on:
   schedule:
-    - cron: '17 6 * * 1'
+    - cron: "17 6 * * 1"
   pull_request:
     paths: [package.json, package-lock.json]
   workflow_dispatch:

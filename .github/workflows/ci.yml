@@ -39,7 +39,7 @@ jobs:
           node-version: 26
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.27'
+          go-version: "1.27"
       # Ubuntu's AppArmor policy blocks the user namespaces that bubblewrap needs.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       # The script installs the prerequisites as root, and then tests as another user.

@@ -3,7 +3,7 @@ name: Seed sweep
 
 on:
   schedule:
-    - cron: '43 2 * * 0'
+    - cron: "43 2 * * 0"
   workflow_dispatch:
 
 permissions:

@@ -24,7 +24,7 @@ export class PeerSampler {
   pick(self: number, size: number): void {
     const { picked } = this
     this.#sampleId++
-    for (let count = 0; count < size; ) {
+    for (let count = 0; count < size;) {
       const drawn = Math.floor(this.#rng() * (this.#nodes - 1))
       const target = drawn < self ? drawn : drawn + 1
       if (this.#isNew(target, count)) picked[count++] = target

@@ -7,9 +7,7 @@ export type Observed = Pick<PropagatedValue, 'value' | 'record'>
 
 /** The one part of the state that a history follows. Without a subject, it shows everything. */
 export type HistorySubject =
-  | ({ kind: 'value' } & Observed)
-  | { kind: 'key'; key: string }
-  | { kind: 'member'; member: string }
+  ({ kind: 'value' } & Observed) | { kind: 'key'; key: string } | { kind: 'member'; member: string }
 
 export function belongsToSubject({ value, record }: Observed, subject: HistorySubject | undefined): boolean {
   switch (subject?.kind) {

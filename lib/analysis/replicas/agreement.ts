@@ -12,8 +12,7 @@ import { hasIncompleteRead } from './read-versions.ts'
  * also be equal for a bad reason: they `rejected` every write, or the run proves that their state is `wrong`.
  */
 export type Agreement =
-  | { kind: 'agree' | 'rejected' | 'wrong' | 'unobserved' }
-  | { kind: 'differ'; nodes: string[] }
+  { kind: 'agree' | 'rejected' | 'wrong' | 'unobserved' } | { kind: 'differ'; nodes: string[] }
 
 export function getAgreement(network: NetworkView, at: number): Agreement {
   if (!hasReplicaState(network) || hasFailedRead(network, at)) return { kind: 'unobserved' }

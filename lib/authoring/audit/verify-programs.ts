@@ -240,12 +240,7 @@ function getFailureMessage({ fatalError, checks }: Report): string {
 }
 
 export type StepDefect =
-  | 'no-anchor'
-  | 'out-of-order'
-  | 'unknown-event'
-  | 'wrong-time'
-  | 'wrong-node'
-  | 'wrong-link'
+  'no-anchor' | 'out-of-order' | 'unknown-event' | 'wrong-time' | 'wrong-node' | 'wrong-link'
 
 /** Checks a finding's steps against the trace that they explain. `dev check` does this for every known mistake. */
 export function validateSteps(steps: Step[], { events, plan }: Trace): StepDefect | undefined {

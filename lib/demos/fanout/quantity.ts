@@ -14,8 +14,7 @@ export type QuantitySpec = {
 
 /** `equation` shows the value that a formula gave, such as "2^10 = 1024". */
 type QuantityReading =
-  | { kind: 'valid'; value: number; equation?: string }
-  | { kind: 'invalid'; reason: string }
+  { kind: 'valid'; value: number; equation?: string } | { kind: 'invalid'; reason: string }
 
 /** Each unit is a power of ten. Moving the exponent is exact, but 99.9 ÷ 100 is 0.9990000000000001. */
 const unitExponents: Record<QuantitySpec['kind'], Record<string, number>> = {

@@ -70,7 +70,7 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
     // They're isolated so that a check can compare them, which needs them to keep the same requests.
     await shrinker.reduce(sharedRequestReduction)
   }
-  for (let improved = true; improved; ) {
+  for (let improved = true; improved;) {
     improved = await shrinker.stopStormSooner()
     for (const reduction of shrinker.isGenerated ? [...reductions, timeReduction] : reductions)
       if (await shrinker.reduce(reduction)) improved = true
@@ -171,7 +171,7 @@ class Shrinker {
   /** Tries the plan without each chunk of `size` parts, testing two chunks at a time in parallel. */
   async #removeChunks({ count, keep }: PlanReduction, size: number): Promise<boolean> {
     let improved = false
-    for (let start = 0; start < count(this.#plan) && !this.#budget.isSpent(); ) {
+    for (let start = 0; start < count(this.#plan) && !this.#budget.isSpent();) {
       const removeChunk = (from: number) => keep(this.#plan, (part) => part < from || part >= from + size)
       const first = removeChunk(start)
       const second = start + size < count(this.#plan) ? removeChunk(start + size) : []

@@ -7,8 +7,7 @@ import { type Micros, toMicros } from './event-queue.ts'
 
 /** `delays` has one entry per delivered copy of the message. */
 export type DeliveryOutcome =
-  | { kind: 'dropped'; reason: DropReason; by?: string }
-  | { kind: 'delivered'; delays: Micros[] }
+  { kind: 'dropped'; reason: DropReason; by?: string } | { kind: 'delivered'; delays: Micros[] }
 
 type LatencyOverride = { from: number; latency: Latency }
 

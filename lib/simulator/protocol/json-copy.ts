@@ -2,9 +2,7 @@ import type { Body, Json } from './message.ts'
 
 /** `size` is the approximate size of the serialized body in bytes. */
 export type CopyResult =
-  | { kind: 'copied'; body: Body; size: number }
-  | { kind: 'invalid'; detail: string }
-  | { kind: 'too-large' }
+  { kind: 'copied'; body: Body; size: number } | { kind: 'invalid'; detail: string } | { kind: 'too-large' }
 
 /** Allocates the copy's objects and arrays, possibly in another realm. */
 export type JsonFactory = { createObject(): { [key: string]: Json }; createArray(): Json[] }

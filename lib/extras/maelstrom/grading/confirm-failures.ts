@@ -66,8 +66,7 @@ export async function* runAndConfirmFailures(
 }
 
 type Outcome =
-  | { kind: 'holds' | 'over-budget' | 'fails'; trace: Trace }
-  | { kind: 'undecided'; error: UserError }
+  { kind: 'holds' | 'over-budget' | 'fails'; trace: Trace } | { kind: 'undecided'; error: UserError }
 
 /** `failed` lists check IDs. */
 type JudgedRealRun = TimedTrace & { evaluation: RunEvaluation; failed: string[] }

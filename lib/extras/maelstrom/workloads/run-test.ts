@@ -45,8 +45,7 @@ export type TestRunner = (plan: Plan) => Promise<TestRunResult>
 
 /** A source file in a language that the simulator supports, or any other program. */
 export type TestProgram =
-  | { kind: 'source'; file: string; args: string[] }
-  | { kind: 'command'; command: SpawnCommand }
+  { kind: 'source'; file: string; args: string[] } | { kind: 'command'; command: SpawnCommand }
 
 type PlanRunner = (plan: Plan, onProgress: (ms: number) => void) => Promise<TestRunResult>
 

@@ -71,7 +71,7 @@ function listEdges(nodes: string[], topology: Topology): [string, string][] {
 
 function walkRing(adjacency: Topology, start: string): string[] {
   const order = [start]
-  for (let current: string | undefined = start; current !== undefined; ) {
+  for (let current: string | undefined = start; current !== undefined;) {
     current = adjacency[current]?.find((other) => !order.includes(other))
     if (current !== undefined) order.push(current)
   }

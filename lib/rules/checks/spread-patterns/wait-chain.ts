@@ -19,7 +19,7 @@ export function findWaitChain(run: Run, { node, sent }: Operation, until: TraceP
   const nodes = [node]
   let end: WaitChain['end'] = 'open'
   let minWaitMs = 0
-  for (let request = sent; ; ) {
+  for (let request = sent; ;) {
     const longest = findLongestWait(run, request, until)
     if (longest === undefined || longest.ms <= minWaitMs) break
     if (nodes.length === 1) minWaitMs = longest.ms / 2

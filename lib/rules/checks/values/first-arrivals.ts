@@ -85,7 +85,7 @@ function findEarliestDeliveries(run: Run): Map<string, EventOf<'deliver'>> {
 /** The arrivals along a value's path, from its origin to `arrival`. */
 export function getPropagationPath(arrivals: FirstArrivals, arrival: FirstArrival): FirstArrival[] {
   const path = [arrival]
-  for (let hop: FirstArrival | undefined = arrival; hop?.from !== undefined; ) {
+  for (let hop: FirstArrival | undefined = arrival; hop?.from !== undefined;) {
     hop = arrivals.get(`${hop.from} ${hop.key}`)
     if (hop !== undefined) path.unshift(hop)
   }

@@ -13,7 +13,7 @@ export default function (node: Node) {
     new Promise<void>((resolve) => node.after(cycleMs - (node.now() % cycleMs), resolve))
 
   async function spread(k: number) {
-    for (let unneeded = 0; unneeded < k; ) {
+    for (let unneeded = 0; unneeded < k;) {
       await waitForNextCycle()
       const peer = node.peers[Math.floor(node.random() * node.peers.length)] as string
       const { wasNeeded } = await node.rpc(peer, { type: 'rumor', k })
