@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { listCoreJsBundles } from './core-js.mjs'
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -56,11 +55,7 @@ export async function bundlePackages() {
       minifyWhitespace: true,
     }),
   ])
-  const polyfills = listCoreJsBundles(root).map(async ([name, options]) => [
-    name,
-    await bundleForRealm(name, undefined, options),
-  ])
-  return JSON.stringify(Object.fromEntries(await Promise.all([...sources, ...polyfills])))
+  return JSON.stringify(Object.fromEntries(await Promise.all(sources)))
 }
 
 /**

@@ -64,7 +64,7 @@ export function createStringDecoderModule(): object {
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true })
 
-/** The `buffer` package lacks `btoa` and `atob`, and core-js's versions need the `DOMException` that we hide from it. */
+/** The `buffer` package lacks `btoa` and `atob`, and Node's own throw host errors. */
 function btoa(data: unknown): string {
   if (/[^\0-\xff]/.test(`${data}`)) throw new DOMException('Invalid character', 'InvalidCharacterError')
   return toBuffer(`${data}`, 'latin1').toString('base64')

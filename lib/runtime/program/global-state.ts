@@ -25,7 +25,7 @@ export function removeRealmMark(code: string): string {
 
 const unsharedNames = [...unsupportedGlobalNames, 'process', 'undefined', 'NaN', 'Infinity']
 const sharedNames = new Set(
-  [...Object.getOwnPropertyNames(globalThis), 'Iterator', 'webcrypto', 'constructor', '__proto__'].filter(
+  [...Object.getOwnPropertyNames(globalThis), 'webcrypto', 'constructor', '__proto__'].filter(
     (name) => !unsharedNames.includes(name),
   ),
 )

@@ -56,10 +56,7 @@ export type PackageName =
   | 'util'
   | 'whatwg-url'
 
-/** The polyfills of one owner in newer-methods.json. */
-export type CoreJsBundleName = `core-js/${string}`
-
-export type LibraryName = 'inspector' | 'node-js' | PackageName | CoreJsBundleName
+export type LibraryName = 'inspector' | 'node-js' | PackageName
 
 /** Returns a function of the realm that evaluates the library. */
 export type LibraryLoader = (name: LibraryName) => (...parameters: unknown[]) => unknown
@@ -119,8 +116,7 @@ export type NodeJsHost = {
 }
 
 export type LoadedProgram =
-  | { kind: 'stdio'; receiver: MessageReceiver }
-  | { kind: 'exports'; exported: unknown }
+  { kind: 'stdio'; receiver: MessageReceiver } | { kind: 'exports'; exported: unknown }
 
 /** The host's handle to one node incarnation. Arguments are host objects, which the realm must only read. */
 export type RealmInstance = Pick<ProgramInstance, 'receive' | 'fireTimer' | 'query' | 'captureStack'> & {

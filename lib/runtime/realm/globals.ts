@@ -5,12 +5,11 @@ import { hiddenStandardGlobalNames } from '../program/node-js-names.ts'
 import type { NodeJsHost } from './bridge.ts'
 import type { NodeConsole } from './console.ts'
 import { labelOpaqueObjects } from './inspector.ts'
-import { define, installNewerBuiltIns } from './newer-built-ins.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
 import { createTimerGlobals, type TimerContext } from './timers.ts'
 
 /** The per-incarnation state behind the realm's globals. */
-export type IncarnationContext = Pick<NodeJsHost, 'loadLibrary' | 'loadModule' | 'rejectFeature'> &
+export type IncarnationContext = Pick<NodeJsHost, 'loadModule' | 'rejectFeature'> &
   TimerContext & {
     port: NodePort
     nodeConsole: NodeConsole
@@ -21,18 +20,18 @@ export type IncarnationContext = Pick<NodeJsHost, 'loadLibrary' | 'loadModule' |
     timeOrigin: number
   }
 
+const { defineProperty } = Object
 const { apply } = Reflect
 const { then } = Promise.prototype
 const resolvePromise = Promise.resolve.bind(Promise)
 
 /**
- * Installs globals backed by simulated time and the seeded RNG, and gives every version of Node.js the same built-ins.
+ * Installs globals backed by simulated time and the seeded RNG, and removes the built-ins that aren't deterministic.
  * `current` returns the incarnation that is executing.
  */
 export function installGlobals(current: () => IncarnationContext): void {
   for (const name of hiddenStandardGlobalNames) Reflect.deleteProperty(globalThis, name)
   delete (Date.prototype as { toTemporalInstant?: unknown }).toTemporalInstant
-  installNewerBuiltIns((name) => current().loadLibrary(name))
   const random = () => current().port.random()
   labelOpaqueObjects()
   Math.random = random
@@ -67,12 +66,17 @@ export function installGlobals(current: () => IncarnationContext): void {
   }
   for (const [module, names] of Object.entries(lazyGlobalNames)) {
     for (const name of names)
-      Object.defineProperty(globalThis, name, {
+      defineProperty(globalThis, name, {
         get: () => Reflect.get(current().loadModule(module), name),
         set: (value) => define(globalThis, name, value),
         configurable: true,
       })
   }
+}
+
+/** Defines a property with the attributes of a built-in's. */
+function define(target: object, key: PropertyKey, value: unknown): void {
+  defineProperty(target, key, { value, writable: true, configurable: true, enumerable: false })
 }
 
 /** Globals by the module that exports them. Each incarnation loads its own copy on first use. */
@@ -133,8 +137,8 @@ function createDate(now: () => number): DateConstructor {
   SimulatedDate.parse = NativeDate.parse
   SimulatedDate.UTC = NativeDate.UTC
   SimulatedDate.prototype = NativeDate.prototype
-  Object.defineProperty(SimulatedDate, 'name', { value: 'Date' })
-  Object.defineProperty(SimulatedDate, 'length', { value: 7 })
+  defineProperty(SimulatedDate, 'name', { value: 'Date' })
+  defineProperty(SimulatedDate, 'length', { value: 7 })
   define(NativeDate.prototype, 'constructor', SimulatedDate)
   return SimulatedDate as unknown as DateConstructor
 }

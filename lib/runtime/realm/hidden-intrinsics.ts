@@ -3,8 +3,6 @@ import { createNodeError } from '../../simulator/node/node-error.ts'
 /** Throwaway objects that lead to built-ins unreachable from any global, such as the generator prototype. */
 export function getHiddenIntrinsics(): object[] {
   const array = [1]
-  const { Iterator } = globalThis as { Iterator?: { from(iterator: object): object } }
-  const { values } = array as { values(): { map?(mapper: () => 0): object } }
   return [
     async () => {},
     function* () {},
@@ -17,9 +15,8 @@ export function getHiddenIntrinsics(): object[] {
     new Error(),
     createCallSite(),
     createNodeError(0, ''),
-    ...(Iterator === undefined
-      ? []
-      : [Iterator.from({ next() {} }), values.call(array).map?.(() => 0) ?? {}]),
+    Iterator.from({ next: () => ({ value: 0 }) }),
+    array.values().map(() => 0),
   ]
 }
 

@@ -25,7 +25,6 @@ import { type IncarnationContext, installGlobals } from './globals.ts'
 import { getHiddenIntrinsics } from './hidden-intrinsics.ts'
 import { ImmediateQueue } from './immediates.ts'
 import { type Inspector, loadInspector } from './inspector.ts'
-import { unloadPolyfills } from './newer-built-ins.ts'
 import { callHost, createPort } from './port.ts'
 import { createReplyCache } from './reply-cache.ts'
 import { Timeout } from './timers.ts'
@@ -43,7 +42,6 @@ let current: IncarnationContext | undefined
 /** Loaded once per run, because it holds on to built-ins that the program may have replaced temporarily. */
 let inspector: Inspector | undefined
 
-/** Listed before the iterator helpers are replaced, because those need a running node. */
 export const hiddenIntrinsics = [...getHiddenIntrinsics(), create(Timeout.prototype)]
 
 // Leave room for the runtime and host frames above the program's.
@@ -200,7 +198,6 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     uptime,
     immediates: new ImmediateQueue(),
     timersByNumber: create(null),
-    loadLibrary,
     loadModule,
     installShim,
     shimHost,
@@ -249,7 +246,6 @@ function createWasmContext(module: object, reusesInstances: boolean): WasmContex
 export function reset(): void {
   current = undefined
   inspector = undefined
-  unloadPolyfills()
   for (const release of releaseCallbacks.splice(0).reverse()) release()
 }
 

@@ -1,7 +1,7 @@
 /**
  * Clones plain objects, arrays, Map, Set, Date, RegExp, buffers, views and errors, preserving shared and circular
  * references. Throws on functions, symbols and other uncloneable values (HTML Standard, StructuredSerialize).
- * Node's own returns host objects, and core-js's needs the `DOMException` that we hide from it.
+ * Node's own returns host objects.
  */
 export function structuredClonePolyfill<T>(value: T): T {
   return copy(value, new Map()) as T

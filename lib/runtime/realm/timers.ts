@@ -66,7 +66,7 @@ export class Timeout {
     return this
   }
 
-  [Symbol.dispose ?? Symbol.for('Symbol.dispose')](): void {
+  [Symbol.dispose](): void {
     this.close()
   }
 

@@ -1,12 +1,9 @@
 import vm from 'node:vm'
 import realmSource from 'virtual:realm'
 import { realmScriptName } from '../program/script-names.ts'
-import { enableStagedBuiltIns } from '../program/staged-built-ins.ts'
 import type { LibraryLoader } from '../realm/bridge.ts'
 import { createLibraryLoader } from './libraries.ts'
 import { ObjectGraphSnapshot } from './object-graph-snapshot.ts'
-
-enableStagedBuiltIns()
 
 const realmScript = new vm.Script(`(function () { ${realmSource}\nreturn __realm })()`, {
   filename: realmScriptName,

@@ -5,11 +5,9 @@ import { dirname, resolve } from 'node:path'
 import { findClosestMatches } from '../../course/track/closest-matches.ts'
 import { resolveLinks } from '../../course/workspace/paths.ts'
 import type { NameSlip } from '../../report/slip.ts'
-import newerMethods from '../../runtime/program/newer-methods.json'
 import { injectedGlobalNames, unsupportedGlobalNames } from '../../runtime/program/node-js-names.ts'
 import { isStdioProgram } from '../../runtime/program/script.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import { stagedBuiltIns } from '../../runtime/program/staged-built-ins.ts'
 import { findPackageName } from '../../runtime/program/unsupported.ts'
 import { listNameUses, type NameUse } from './name-uses.ts'
 import type { CompilerError } from './run-compiler.ts'
@@ -113,14 +111,7 @@ function listSources({ file, sourceMap }: Bundle) {
   })
 }
 
-const nodeJsNames = [
-  ...injectedGlobalNames,
-  ...unsupportedGlobalNames,
-  'Iterator',
-  'require',
-  'module',
-  'exports',
-]
+const nodeJsNames = [...injectedGlobalNames, ...unsupportedGlobalNames, 'require', 'module', 'exports']
 
 function isMissingVariable({ use: { name }, others }: Suspect, isSloppyMode: boolean): boolean {
   // The sandbox either has a Node.js global, or explains that it doesn't.
@@ -159,17 +150,10 @@ function isMissingProperty(suspect: Suspect, hasTaskTypes: boolean, declarations
   return writes.length === 0 && !listFields(declarations).includes(use.name)
 }
 
-/** The sandbox has these even if this Node.js and the compiler's library don't. */
-const newerBuiltIns = new Map([
-  ...stagedBuiltIns,
-  ...Object.entries(newerMethods).map(([owner, methods]) => [owner, Object.keys(methods)] as const),
-])
-
 /** Our declarations cover only the common parts of the sandbox's globals. */
 function existsInNodeJs({ use: { name, object = '' }, owner }: Suspect): boolean {
   if (owner === 'number') return timerMethods.includes(name)
   const type = owner.replace(/<.*/, '').replace(/^(\w+Iterator|Generator)$/, 'Iterator')
-  if ([object, `${type}.prototype`].some((path) => newerBuiltIns.get(path)?.includes(name))) return true
   const holders = [Reflect.get(globalThis, object), Reflect.get(globalThis, type)?.prototype]
   return holders.some((holder) => name in Object(holder))
 }

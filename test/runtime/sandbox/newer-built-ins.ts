@@ -1,4 +1,4 @@
-/** Expressions that use built-ins that Node.js 20 lacks. The values are those of Node.js 26's own implementations, if any. */
+/** Expressions that use recent additions to JavaScript, with their values. */
 export const newerExpressions = {
   '[...new Set([3, 1]).union(new Set([2, 1]))]': [3, 1, 2],
   '[...new Set([1]).union(new Map([[2, 0]]))]': [1, 2],
@@ -31,9 +31,6 @@ export const newerExpressions = {
   'await Array.fromAsync([Promise.resolve(1), 2])': [1, 2],
   '[new TypeError(), {}].map(Error.isError)': [true, false],
   "RegExp.escape('.*')": '\\.\\*',
-  'Math.sumPrecise([1e20, 1, -1e20])': 1,
-  'Iterator.zip([[1, 2], [3]]).toArray()': [[1, 3]],
-  '[...Iterator.zipKeyed({ a: [1], b: [2] })]': [{ a: 1, b: 2 }],
   'Math.f16round(2049)': 2048,
   '((view) => (view.setFloat16(0, 1.5), view.getFloat16(0)))(new DataView(new ArrayBuffer(2)))': 1.5,
   "[Uint8Array.fromHex('6869').toBase64(), Uint8Array.fromBase64('aGk=').toHex()]": ['aGk=', '6869'],

@@ -8,7 +8,6 @@ import {
   startWorkbench,
   waitForExit,
 } from '../../../cli/workbench.ts'
-import { evaluateNewerExpressions, newerExpressions } from '../../../runtime/sandbox/newer-built-ins.ts'
 
 /** Starts a program as n1 of a two-node cluster, and sends it `init` and then `bodies` from c1. */
 function startNode(file: string, ...bodies: object[]): ChildProcess {
@@ -55,13 +54,6 @@ it('speaks the Maelstrom protocol until stdin closes', async () => {
     reply(5, { type: 'error', code: 10, text: expect.stringContaining('unsupported') }),
   ])
   expect([stderr, code]).toEqual(['', 0])
-})
-
-it("has the sandbox's newer built-ins", async () => {
-  const file = writeProgram(
-    `export default async () => console.log(JSON.stringify(${evaluateNewerExpressions}))`,
-  )
-  expect((await runNode(file)).stderr.trim()).toBe(JSON.stringify(newerExpressions))
 })
 
 it('times out RPCs in real time and logs to stderr', async () => {

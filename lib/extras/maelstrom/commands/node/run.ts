@@ -1,6 +1,6 @@
 import { Console } from 'node:console'
 import { createRequire } from 'node:module'
-import { basename, join } from 'node:path'
+import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { quoteForShell } from '../../../../common/quote-for-shell.ts'
@@ -21,7 +21,6 @@ import {
 import type { ProgramFactory } from '../../../../runtime/realm/bridge.ts'
 import { resolveDefaultExport } from '../../../../runtime/realm/default-export.ts'
 import { describeError, getStack } from '../../../../runtime/realm/errors.ts'
-import { installStandaloneBuiltIns } from '../../processes/standalone-built-ins.ts'
 import { createStandaloneNode } from '../../processes/standalone-node.ts'
 import type { NodeInvocation } from './command.ts'
 
@@ -34,7 +33,6 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
   // Otherwise every node in a cluster would keep an idle esbuild process alive.
   await (await import('esbuild')).stop()
   context.releaseSignalHandlers()
-  installStandaloneBuiltIns(join(findPackageRoot(), 'dist'))
   // stdout is reserved for protocol messages.
   globalThis.console = new Console(
     new Writable({

@@ -1,4 +1,3 @@
-// The expectations don't depend on the version of Node.js, so passing on two versions shows that they agree.
 import { describe, expect, it } from 'vitest'
 import { explainUnsupportedEnd } from '../../../lib/runtime/program/unsupported.ts'
 import { RealmPool } from '../../../lib/runtime/runner/realm-pool.ts'
@@ -15,7 +14,7 @@ const toStdioProgram = (code: string) => `process.stdin.on('data', () => {})\n${
 const run = async (code: string) => (await harness.run(toProgram(code), plan))[0]
 const readLogs = async (code: string) => getLogs(await run(code))
 
-it('gives a realm the same built-ins on every Node.js', async () => {
+it('gives a realm only the built-ins that are known to be deterministic', async () => {
   const { context, hiddenIntrinsics } = new RealmPool().acquire()
   // The first eight lead to the prototypes of the standard functions and iterators.
   const hidden = hiddenIntrinsics.slice(0, 8).map((object) => Object.getPrototypeOf(object))
@@ -35,7 +34,7 @@ it('gives a realm the same built-ins on every Node.js', async () => {
   }
   await expect(
     lines.sort().join(''),
-    'Add a new method to newer-methods.json, or a new global to hiddenStandardGlobalNames. Update the snapshot only on Node.js 20',
+    'If a new built-in exposes real time, randomness or the host, hide it in installGlobals. Otherwise, update the snapshot',
   ).toMatchFileSnapshot('built-ins.txt')
 })
 
@@ -74,34 +73,32 @@ describe('newer built-ins', () => {
     '[].values().map(String).__proto__',
     '[].values().map(String).next',
     'Iterator.from({}).__proto__',
+    'Iterator.concat().next',
     'setTimeout(() => {}).__proto__',
   ])("don't let nodes share state through %s", async (object) => {
     const logs = await readLogs(`console.log(${object}.shared); Reflect.set(${object}, 'shared', 1)`)
     expect(logs).toEqual(['undefined', 'undefined'])
   })
 
-  it('can be wrapped by the program', async () => {
-    const logs = await readLogs(`const { map } = Iterator.prototype
-      Iterator.prototype.map = function (mapper) { return map.call(this, mapper) }
-      console.log(...[1].values().map((x) => x + 1))`)
-    expect(logs).toEqual(['2', '2'])
-  })
-
   it.each([
-    ['new Set().union([1])', 11, 'TypeError: union needs a Set, not an array. Pass `new Set(array)`'],
-    ['new Set().union()', 11, 'TypeError: undefined is not an object'],
-    ['[].keys().reduce(Math.max)', 11, 'TypeError: Reduce of empty iterator with no initial value'],
-    ['[].keys().map(1)', 11, 'TypeError: 1 is not a function'],
-    ['[].keys().take(-1)', 11, "RangeError: The argument can't be less than 0"],
+    ['new Set().union([1])', 11, expect.stringMatching(/^TypeError: .* pass `new Set\(array\)`$/)],
+    ['new Set().isSubsetOf([])', 11, expect.stringMatching(/^TypeError: .* pass `new Set\(array\)`$/)],
+    ['[].keys().map(1)', 11, expect.stringMatching(/^TypeError: .* is not a function$/)],
     ['Map.groupBy([1], () => { throw new Error("own") })', 32, 'Error: own'],
   ])("locate the error of %s in the learner's code", async (code, column, error) => {
     expect((await run(code))?.end).toMatchObject({ error, location: { file: 'program.ts', line: 2, column } })
   })
 
   it.each([
-    ...['Temporal.Now', 'new Date().toTemporalInstant()', 'new Float16Array(1)', 'new DisposableStack()'].map(
-      toProgram,
-    ),
+    ...[
+      'Temporal.Now',
+      'new Date().toTemporalInstant()',
+      'new Float16Array(1)',
+      'new DisposableStack()',
+      'Math.sumPrecise([])',
+      'Iterator.zip([])',
+      'for (const _ of Iterator.zipKeyed({}));',
+    ].map(toProgram),
     toStdioProgram('try { new Float16Array(1) } catch {}'),
   ])('are unsupported in %j', async (program) => {
     const [trace] = await harness.run(program, plan)
