@@ -19,7 +19,7 @@ import {
   readCodeFrame,
   type SourceLocation,
 } from '../program/source-location.ts'
-import { describeUnsupported, findPackageName, newerRegExpFeature } from '../program/unsupported.ts'
+import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
 import { findEncodingError } from './encoding-error.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
@@ -117,7 +117,7 @@ async function bundleWith(
     if (mayKeepGlobalState(bundle.code)) bundle.code = markRealms(bundle.code, 'separate')
     // esbuild percent-encodes these paths.
     bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) => decodePath(source))
-    const error = (await findUnsupportedSyntax(bundle)) ?? (await findSyntaxError(bundle))
+    const error = await findSyntaxError(bundle)
     return error === undefined ? { kind: 'built', bundle } : { kind: 'build-error', error }
   } catch (error) {
     const [first] = (error as { errors?: BuildMessage[] }).errors ?? []
@@ -158,18 +158,6 @@ const specialImports: Plugin = {
       ],
     }))
   },
-}
-
-async function findUnsupportedSyntax(bundle: Bundle): Promise<BuildError | undefined> {
-  const position = await findNewerRegExp(bundle.code.replace(nodeJsHeader, ''))
-  if (position === undefined) return undefined
-  const [location] = parseStackLocations(
-    `at ${programScriptName}:${position.line}:${position.column}`,
-    bundle,
-  )
-  const packageName = location && findPackageName(path.relative(path.dirname(bundle.file), location.file))
-  const reason = describeUnsupported(newerRegExpFeature, packageName)
-  return { ...(await createBuildError(location, reason, bundle.file)), isUnsupported: true }
 }
 
 /** Finds syntax errors that esbuild accepts but V8 rejects, such as an invalid regular expression. */
@@ -297,25 +285,3 @@ const shimModules = (names: string[]): Plugin => ({
     }))
   },
 })
-
-/** Spares most programs the parser. */
-const mayHaveNewerRegExp = /\(\?[ims-]+:|(\(\?<[^=!>][^>\n]{0,99}>).*\1/
-
-/**
- * Finds a regular expression literal with ES2025's modifiers or duplicate group names. Node.js 20 and 22 reject those,
- * and esbuild can't translate them. The position is 1-based.
- */
-async function findNewerRegExp(code: string): Promise<{ line: number; column: number } | undefined> {
-  if (!mayHaveNewerRegExp.test(code)) return undefined
-  const { parseBundle } = await import('../program/parse-bundle.ts')
-  const findError = (ecmaVersion: 2024 | 2025) => {
-    try {
-      parseBundle(code, ecmaVersion)
-      return undefined
-    } catch (error) {
-      return (error as { loc?: { line: number; column: number } }).loc
-    }
-  }
-  const position = findError(2024)
-  return position && !findError(2025) ? { line: position.line, column: position.column + 1 } : undefined
-}

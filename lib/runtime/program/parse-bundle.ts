@@ -1,9 +1,9 @@
-import { type ecmaVersion as EcmaVersion, type Program, parse } from 'acorn'
+import { type Program, parse } from 'acorn'
 
-/** Parses esbuild's output. Unlike Babel, acorn validates regular expressions, for any version of the language. */
-export function parseBundle(code: string, ecmaVersion: EcmaVersion = 'latest'): Program {
+/** Parses esbuild's output. Unlike Babel, acorn comes with types for its tree, and has a small walker. */
+export function parseBundle(code: string): Program {
   return parse(code, {
-    ecmaVersion,
+    ecmaVersion: 'latest',
     locations: true,
     allowAwaitOutsideFunction: true,
     allowReturnOutsideFunction: true,

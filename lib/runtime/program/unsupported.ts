@@ -2,14 +2,6 @@ import { type RunEnd, unsupportedFeatureLabel } from '../../simulator/trace/even
 import { injectedGlobalNames, unsupportedGlobalNames } from './node-js-names.ts'
 import { findRuntimeOfFeature, type OtherRuntime } from './other-runtimes.ts'
 
-export const newerRegExpFeature = 'a regular expression with modifiers or duplicate group names'
-
-/** How Node.js 20 and 22 reject such a pattern. A name can be repeated only in another alternative. */
-const newerRegExpErrors = [
-  /^SyntaxError: Invalid regular expression: (?=.*: Invalid group$).*\(\?[ims-]+:/s,
-  /^SyntaxError: Invalid regular expression: (?=.*: Duplicate capture group name$).*\|/s,
-]
-
 /** The innermost npm package on a file's path. */
 export function findPackageName(file: string): string | undefined {
   return /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll('\\', '/'))?.[1]
@@ -46,7 +38,6 @@ function findMissingFeature(error: string): string | undefined {
   // TypeScript declares these methods, but Node.js 26 lacks them.
   const [, method] = /^TypeError: (Iterator\.zip\w*|Math\.sumPrecise) is not a function/.exec(error) ?? []
   if (method !== undefined) return method
-  if (newerRegExpErrors.some((pattern) => pattern.test(error))) return newerRegExpFeature
   const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
   if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
   const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []

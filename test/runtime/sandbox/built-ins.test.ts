@@ -105,24 +105,9 @@ describe('newer built-ins', () => {
     expect(trace && explainUnsupportedEnd(trace.end)).toBeDefined()
   })
 
-  it.each([
-    [toProgram('/(?i:a)/.test("")'), true],
-    [toStdioProgram('console.error(/(?<a>x)|(?<a>y)/)'), true],
-    [toProgram('/(?<a>x)(?<a>y)/.test("")'), false],
-  ])('tell a newer regular expression from an invalid one in %j', async (program, isUnsupported) => {
-    const { failure = {} } = await harness.grade(program)
-    expect(failure).toMatchObject({ location: { line: 2 } })
-    expect('isUnsupported' in failure).toBe(isUnsupported)
-  })
-
-  it.each([
-    ['(?i:a)', false],
-    ['(?<a>x)|(?<a>y)', false],
-    ['(?x:a)', true],
-    ['(?<a>x)(?<a>y)', true],
-  ])('blame the program for building %s at run time only if it is invalid', async (pattern, isBug) => {
-    const trace = await run(`new RegExp('${pattern}', 'g').test('')`)
-    expect(trace?.end.kind === 'threw' && explainUnsupportedEnd(trace.end) === undefined).toBe(isBug)
+  it("don't hide an invalid regular expression that is built at run time", async () => {
+    const trace = await run("new RegExp('(?<a>x)(?<a>y)').test('')")
+    expect(trace?.end.kind === 'threw' && explainUnsupportedEnd(trace.end) === undefined).toBe(true)
   })
 })
 

@@ -31,6 +31,7 @@ export const newerExpressions = {
   'await Array.fromAsync([Promise.resolve(1), 2])': [1, 2],
   '[new TypeError(), {}].map(Error.isError)': [true, false],
   "RegExp.escape('.*')": '\\.\\*',
+  "[/(?i:a)b/.test('Ab'), /(?<a>x)|(?<a>y)/.exec('y').groups.a]": [true, 'y'],
   'Math.f16round(2049)': 2048,
   '((view) => (view.setFloat16(0, 1.5), view.getFloat16(0)))(new DataView(new ArrayBuffer(2)))': 1.5,
   "[Uint8Array.fromHex('6869').toBase64(), Uint8Array.fromBase64('aGk=').toHex()]": ['aGk=', '6869'],
