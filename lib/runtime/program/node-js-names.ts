@@ -11,13 +11,10 @@ export const builtInModuleNames = [
   ...splitWords('console fs fs/promises os process readline readline/promises tty'),
 ]
 
-/** The standard globals that a realm removes. */
-export const hiddenStandardGlobalNames = [
-  // These expose real time, the locale, garbage collection or threads.
-  ...splitWords('Atomics FinalizationRegistry Intl SharedArrayBuffer Temporal WeakRef WebAssembly'),
-  // Node.js 20 and 22 lack these.
-  ...splitWords('AsyncDisposableStack DisposableStack Float16Array SuppressedError'),
-]
+/** The standard globals that a realm removes, because they expose real time, the locale, garbage collection or threads. */
+export const hiddenStandardGlobalNames = splitWords(
+  'Atomics FinalizationRegistry Intl SharedArrayBuffer Temporal WeakRef WebAssembly',
+)
 
 /** The globals of Node.js and other runtimes that no program has. */
 export const unsupportedGlobalNames = [

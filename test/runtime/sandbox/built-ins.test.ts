@@ -74,6 +74,7 @@ describe('newer built-ins', () => {
     '[].values().map(String).next',
     'Iterator.from({}).__proto__',
     'Iterator.concat().next',
+    'new DisposableStack().use',
     'setTimeout(() => {}).__proto__',
   ])("don't let nodes share state through %s", async (object) => {
     const logs = await readLogs(`console.log(${object}.shared); Reflect.set(${object}, 'shared', 1)`)
@@ -93,13 +94,13 @@ describe('newer built-ins', () => {
     ...[
       'Temporal.Now',
       'new Date().toTemporalInstant()',
-      'new Float16Array(1)',
-      'new DisposableStack()',
+      'new WeakRef({})',
+      'new Intl.DateTimeFormat()',
       'Math.sumPrecise([])',
       'Iterator.zip([])',
       'for (const _ of Iterator.zipKeyed({}));',
     ].map(toProgram),
-    toStdioProgram('try { new Float16Array(1) } catch {}'),
+    toStdioProgram('try { Temporal.Now.instant() } catch {}'),
   ])('are unsupported in %j', async (program) => {
     const [trace] = await harness.run(program, plan)
     expect(trace && explainUnsupportedEnd(trace.end)).toBeDefined()

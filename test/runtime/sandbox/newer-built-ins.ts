@@ -32,6 +32,11 @@ export const newerExpressions = {
   '[new TypeError(), {}].map(Error.isError)': [true, false],
   "RegExp.escape('.*')": '\\.\\*',
   "[/(?i:a)b/.test('Ab'), /(?<a>x)|(?<a>y)/.exec('y').groups.a]": [true, 'y'],
+  '[...structuredClone(Float16Array.of(2049))]': [2048],
+  '((log) => { { using stack = new DisposableStack(); stack.defer(() => log.push(1)) } return log })([])': [
+    1,
+  ],
+  'await new AsyncDisposableStack().disposeAsync().then(() => new SuppressedError(1, 2).suppressed)': 2,
   'Math.f16round(2049)': 2048,
   '((view) => (view.setFloat16(0, 1.5), view.getFloat16(0)))(new DataView(new ArrayBuffer(2)))': 1.5,
   "[Uint8Array.fromHex('6869').toBase64(), Uint8Array.fromBase64('aGk=').toHex()]": ['aGk=', '6869'],
