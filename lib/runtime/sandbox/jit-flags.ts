@@ -2,12 +2,7 @@
 // aren't duplicated.
 
 /** For the process that checks the runs. Its time is spread over many functions. */
-export const jitFlags = [
-  '--max-inlined-bytecode-size-cumulative=60',
-  '--no-turbo-loop-peeling',
-  // Node.js 20 optimizes functions that have barely run. Later versions reject this flag.
-  ...(process.versions.v8.startsWith('11.3.') ? ['--interrupt-budget=600000'] : []),
-]
+export const jitFlags = ['--max-inlined-bytecode-size-cumulative=60', '--no-turbo-loop-peeling']
 
 /** A runner stays in a few hot functions, which are worth optimizing sooner and more. */
 export const runnerJitFlags = [

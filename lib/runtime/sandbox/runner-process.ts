@@ -175,9 +175,8 @@ export function getRunnerEnvironment(): NodeJS.ProcessEnv {
 
 /** The runner may read only its own script and packages, and eval is disabled even in its host realm. */
 function getRunnerFlags(runnerFile: string): string[] {
-  const hasStableFlag = process.allowedNodeEnvironmentFlags.has('--permission')
   return [
-    hasStableFlag ? '--permission' : '--experimental-permission',
+    '--permission',
     `--allow-fs-read=${runnerFile}`,
     `--allow-fs-read=${path.join(path.dirname(runnerFile), 'sandbox-packages.json')}`,
     '--disallow-code-generation-from-strings',
