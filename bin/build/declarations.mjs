@@ -32,7 +32,7 @@ const options = [
   '--declaration',
   '--emitDeclarationOnly',
   '--target',
-  'es2023',
+  'esnext',
   '--types',
   '',
 ]

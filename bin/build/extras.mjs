@@ -58,7 +58,7 @@ async function buildFingerprints() {
   const { buildShippedIndex, shippedIndexName } = await import(url)
   const index = buildShippedIndex(
     root,
-    (source) => transformSync(source, { loader: 'ts', target: 'es2022' }).code,
+    (source) => transformSync(source, { loader: 'ts', target: 'node26' }).code,
   )
   return { name: shippedIndexName, contents: JSON.stringify(index) }
 }

@@ -28,7 +28,7 @@ async function bundleForRealm(entryPoint, globalName, options) {
     format: 'iife',
     ...(globalName && { globalName }),
     platform: 'neutral',
-    target: 'es2022',
+    target: 'node26',
     legalComments: 'none',
     logLevel: 'warning',
     ...options,

@@ -12,7 +12,7 @@ import { resolvePackageBin, root } from './modules.mjs'
  */
 export async function buildTestingDeclarations() {
   const outDir = await mkdtemp(path.join(tmpdir(), 'gossip-workbench-types-'))
-  const flags = '--ignoreConfig --declaration --emitDeclarationOnly --noCheck --lib es2023 --rootDir lib'
+  const flags = '--ignoreConfig --declaration --emitDeclarationOnly --noCheck --lib esnext --rootDir lib'
   const args = [...flags.split(' '), '--outDir', outDir, 'lib/testing/api.ts']
   try {
     await promisify(execFile)(process.execPath, [resolvePackageBin('typescript', 'tsc'), ...args], {

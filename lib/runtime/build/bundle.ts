@@ -95,12 +95,16 @@ async function bundleWith(
       bundle: true,
       write: false,
       outfile: 'program.js',
-      target: 'es2022',
+      target: 'node26',
       sourcemap: 'external',
       sourcesContent: true,
       logLevel: 'silent',
-      // A real import() would leave the node's realm.
-      supported: { 'dynamic-import': false },
+      supported: {
+        // A real import() would leave the node's realm.
+        'dynamic-import': false,
+        // acorn rejects `using` at the top level of a script, where a stdin/stdout program may have it.
+        using: false,
+      },
       tsconfigRaw: '{}',
       loader: loaders,
       plugins: [specialImports, ...(options.plugins ?? []), ...(confinement ? [confinement.plugin] : [])],
