@@ -1,7 +1,6 @@
 // @ts-check
 // What lib/extras adds to the build. With these three lists empty, the build works without that folder.
 
-import path from 'node:path'
 import { build, transformSync } from 'esbuild'
 import { root, scriptMetafiles } from './modules.mjs'
 
@@ -45,17 +44,9 @@ async function bundlePlayer() {
 
 /** Returns the name and contents of the index that `class` compares submissions with. */
 async function buildFingerprints() {
-  // Node.js 20 can't import TypeScript.
-  const { outputFiles } = await build({
-    entryPoints: [path.join(root, 'lib/extras/classroom/copies/shipped-index.ts')],
-    bundle: true,
-    write: false,
-    platform: 'node',
-    format: 'esm',
-  })
-  const url = `data:text/javascript,${encodeURIComponent(outputFiles[0]?.text ?? '')}`
-  /** @type {typeof import('../../lib/extras/classroom/copies/shipped-index.ts')} */
-  const { buildShippedIndex, shippedIndexName } = await import(url)
+  const { buildShippedIndex, shippedIndexName } = await import(
+    '../../lib/extras/classroom/copies/shipped-index.ts'
+  )
   const index = buildShippedIndex(
     root,
     (source) => transformSync(source, { loader: 'ts', target: 'node26' }).code,
