@@ -59,7 +59,7 @@ export async function bundlePackages() {
 }
 
 /**
- * The exports of Node.js 20.20's modules, so that the sandbox can name an export that it lacks. Asking the running
+ * The exports of Node.js 26.15's modules, so that the sandbox can name an export that it lacks. Asking the running
  * Node.js would make the build depend on its version.
  */
 const readNodeJsExports = () => readFileSync(path.join(root, 'bin/build/node-js-exports.json'), 'utf8')
