@@ -53,6 +53,8 @@ export async function bundlePackages() {
         (other) => other !== name,
       ),
       minifyWhitespace: true,
+      // is-callable's package.json has a string for "sideEffects". esbuild then keeps its code, which is safe.
+      logOverride: { 'package.json': 'silent' },
     }),
   ])
   return JSON.stringify(Object.fromEntries(await Promise.all(sources)))
