@@ -3,7 +3,7 @@ import { host, loadPackage } from './host.ts'
 type BufferModule = typeof import('node:buffer')
 type Method = (this: Buffer, ...args: unknown[]) => unknown
 
-export const toBuffer = (input: string | Uint8Array, encoding?: BufferEncoding): Buffer =>
+export const toBuffer = (input: string | Uint8Array, encoding?: BufferEncoding): Buffer<ArrayBuffer> =>
   (host.loadModule('buffer') as BufferModule).Buffer.from(input as string, encoding)
 
 /** The `buffer` package, extended where test/runtime/sandbox/node-js.slow.test.ts found that it differs from Node.js. */

@@ -15,7 +15,7 @@ export const crypto = {
   },
   randomInt: (from: number, to?: number) =>
     to === undefined ? Math.floor(Math.random() * from) : from + Math.floor(Math.random() * (to - from)),
-  randomFillSync(view: Uint8Array, offset = 0, size = view.length - offset) {
+  randomFillSync(view: Uint8Array<ArrayBuffer>, offset = 0, size = view.length - offset) {
     webcrypto.getRandomValues(view.subarray(offset, offset + size))
     return view
   },

@@ -119,9 +119,9 @@ const util = {
       throw error
     }
   },
-  promisify(task: Task) {
-    if (task === (timers.setTimeout as Task)) return timersPromises.setTimeout
-    if (task === (timers.setImmediate as Task)) return timersPromises.setImmediate
+  promisify(task: unknown) {
+    if (task === timers.setTimeout) return timersPromises.setTimeout
+    if (task === timers.setImmediate) return timersPromises.setImmediate
     return Reflect.get(loadPackage('util'), 'promisify')(task)
   },
 }
