@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { BodyBlockWriter } from '../../../lib/runtime/sandbox/body-blocks.ts'
 import { readBodyBlock } from '../../../lib/runtime/sandbox/read-body-block.ts'
@@ -33,8 +33,8 @@ const anyBody = fc
       JSON.parse(JSON.stringify({ in_reply_to, ...fields, type: 'gossip', padding, msg_id })),
   )
 
-it('a lazy body reads like the original', () => {
-  fc.assert(
+it('a lazy body reads like the original', async () => {
+  await fc.assert(
     fc.property(fc.array(anyBody), (bodies) => {
       const { lazy } = compress(bodies)
       expect(lazy.map((body) => JSON.stringify(body))).toEqual(bodies.map((body) => JSON.stringify(body)))

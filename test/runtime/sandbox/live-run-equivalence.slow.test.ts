@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
@@ -111,7 +111,7 @@ it.each(['1.5', '3.2', '4.3', '4.4', '5.2'])(
     const sandbox = openSandbox(2)
     const live = sandbox.openLiveRun(bundle)
     onTestFinished(() => live.close())
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.nat(1000),
       fc.option(fc.nat(100), { nil: undefined, freq: 2 }),
       fc.array(step, { minLength: 20, maxLength: 30 }),

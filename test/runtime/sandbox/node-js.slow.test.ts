@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module'
 import { compileFunction } from 'node:vm'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { createPlan } from '../../support/run.ts'
 import { getLogs, setUpHarness } from './harness.ts'
@@ -174,7 +174,7 @@ it.each([
   ['URL and path', urls, 200],
   ['EventTarget and AbortController', targets, 100],
 ])('%s: the sandbox agrees with Node.js', async (_name, snippets, numRuns) => {
-  const samples = fc.sample(snippets, { numRuns })
+  const samples = await fc.sample(snippets, { numRuns })
   // Error messages differ between versions of Node.js, so only the names are compared.
   const runAll = `async (report) => {
     ${prelude}
