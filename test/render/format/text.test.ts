@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { paintAnsi } from '../../../lib/render/format/paint.ts'
@@ -17,8 +17,8 @@ import {
 const anyText = fc.string({ unit: fc.constantFrom('a', 'bc', ' ', '-', 'é', '木', '🎉', '\n') })
 
 describe('wrap', () => {
-  it('fits the width without breaking words', () => {
-    fc.assert(
+  it('fits the width without breaking words', async () => {
+    await fc.assert(
       fc.property(anyText, fc.integer({ min: 2, max: 60 }), (text, width) => {
         const lines = wrap(text, width)
         for (const line of lines.filter((line) => line.includes(' ')))
@@ -39,8 +39,8 @@ describe('wrap', () => {
 })
 
 describe('hardWrap', () => {
-  it('never exceeds the width', () => {
-    fc.assert(
+  it('never exceeds the width', async () => {
+    await fc.assert(
       fc.property(anyText, fc.integer({ min: 4, max: 60 }), (text, width) => {
         for (const line of hardWrap(text, width)) expect(stringWidth(line)).toBeLessThanOrEqual(width)
       }),
@@ -85,9 +85,9 @@ describe('truncate', () => {
     expect(truncate(line, 4, '…')).toBe('\u001b[31mbro…\u001b[39m\u001b[32m\u001b[39m')
   })
 
-  it('never exceeds the width', () => {
+  it('never exceeds the width', async () => {
     const text = fc.string({ unit: fc.constantFrom('a', ' ', 'é', '木', '🎉', '\u001b[31m', '\u001b[39m') })
-    fc.assert(
+    await fc.assert(
       fc.property(
         text,
         fc.integer({ min: 0, max: 20 }),

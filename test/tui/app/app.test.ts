@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { expect, it } from 'vitest'
 import { sizes } from '../harness/sizes.ts'
@@ -6,7 +6,7 @@ import { renderApp } from '../render.tsx'
 
 const anyKey = fc.constantFrom('enter', 'esc', 'tab', 'down', 'right', 'end', ...'ghs/?:')
 
-const keySequences = fc.sample(fc.array(anyKey, { minLength: 25, maxLength: 25 }), sizes.length)
+const keySequences = await fc.sample(fc.array(anyKey, { minLength: 25, maxLength: 25 }), sizes.length)
 
 it.each(sizes)('stays within $columns × $rows after random keys', async (size) => {
   const { press } = await renderApp({}, size)

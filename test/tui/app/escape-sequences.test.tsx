@@ -1,6 +1,6 @@
 // Writes to Ink's stdin, so that the input goes through Ink's own parser.
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { useKeys } from '../../../lib/tui/kit/hooks/use-keys.ts'
 import { renderApp, renderAt } from '../render.tsx'
@@ -60,7 +60,7 @@ it('still reads keys after each of 5,000 random escape sequences', async () => {
     fc.array(fc.oneof(fc.nat(40), fc.nat(), fc.constantFrom('', '?1', '<0', '1:3')), { maxLength: 3 }),
     fc.oneof(fc.string({ unit: 'binary-ascii', maxLength: 1 }), fc.constantFrom(...'~^umé')),
   )
-  for (const [start, numbers, end] of fc.sample(sequence, { seed: 1, numRuns: 5000 })) {
+  for (const [start, numbers, end] of await fc.sample(sequence, { seed: 1, numRuns: 5000 })) {
     const text = esc + start + numbers.join(';') + end
     expect((await send(text, `${esc}[A`)).at(-1), JSON.stringify(text)).toBe('up')
   }

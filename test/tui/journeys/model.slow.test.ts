@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
 import type { Task } from '../../../lib/course/track/task.ts'
 import { screens } from '../../../lib/tui/app/screens.ts'
@@ -466,6 +466,6 @@ const numRuns = Number(process.env.UI_JOURNEYS ?? 100)
 it('has no dead key, no dead end and no lost progress, after any journey', {
   timeout: numRuns * 3000,
 }, async () => {
-  const property = fc.asyncProperty(fc.commands(commands, { maxCommands: 60, size: 'max' }), runJourney)
+  const property = fc.property(fc.commands(commands, { maxCommands: 60, size: 'max' }), runJourney)
   await fc.assert(property, { numRuns, includeErrorInReport: true })
 })
