@@ -17,8 +17,7 @@ export const sigintExitCode = 130
 
 /** Asks the app to release the terminal, either to quit or to run the editor. */
 export type LeaveRequest =
-  | { kind: 'quit'; exitCode: number }
-  | { kind: 'edit'; file: string; line?: number | undefined }
+  { kind: 'quit'; exitCode: number } | { kind: 'edit'; file: string; line?: number | undefined }
 
 type InputOptions = {
   grading: TuiGrading

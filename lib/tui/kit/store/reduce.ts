@@ -4,10 +4,7 @@ import type { AppState, ScreenState, TerminalSize } from './state.ts'
 export type StackChange = { kind: string; apply(state: AppState): AppState }
 
 export type AppAction =
-  | { kind: 'resize'; size: TerminalSize }
-  | { kind: 'notice'; text: string }
-  | { kind: 'pop' }
-  | StackChange
+  { kind: 'resize'; size: TerminalSize } | { kind: 'notice'; text: string } | { kind: 'pop' } | StackChange
 
 export function reduce(state: AppState, action: AppAction): AppState {
   if ('apply' in action) return action.apply(state)

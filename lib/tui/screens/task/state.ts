@@ -47,8 +47,7 @@ export type TaskState = {
 }
 
 export type ProblemState =
-  | { kind: 'loaded'; run: LoadedProblem; viewer: RunViewerState }
-  | { kind: 'error'; message: string }
+  { kind: 'loaded'; run: LoadedProblem; viewer: RunViewerState } | { kind: 'error'; message: string }
 
 export const taskSlot = createSlot<TaskState>('task')
 
