@@ -20,7 +20,7 @@ describe('fanout screen', () => {
   it('evaluates the whole of a long formula', async () => {
     const { press } = await renderApp()
     await press('f', ...`10${'+1'.repeat(21)}`, 'enter')
-    await expect.poll(press, { timeout: 20_000 }).toMatch(/Nodes \(N\) +31/)
+    await expect.poll(() => press(), { timeout: 20_000 }).toMatch(/Nodes \(N\) +31/)
   })
 
   it('follows the answer in the side pane, the chart and the formulas', async () => {
