@@ -16,7 +16,6 @@ import {
   createTerminal,
   getTerminalSize,
   listenForJobControl,
-  stopReading,
   type TerminalStreams,
 } from './terminal.ts'
 
@@ -30,10 +29,7 @@ export type AppOptions = TerminalStreams &
   }
 
 type ExitReason =
-  | LeaveRequest
-  | { kind: 'resume' }
-  | { kind: 'hangup'; exitCode: number }
-  | { kind: 'error'; error: unknown }
+  LeaveRequest | { kind: 'resume' } | { kind: 'hangup'; exitCode: number } | { kind: 'error'; error: unknown }
 
 /** Runs the UI, prints the last result, and resolves to the exit code. Always restores the terminal, even on errors. */
 export async function runApp(services: TuiServices, options: AppOptions): Promise<number> {
@@ -77,7 +73,6 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
         stdin,
         stderr,
         stdout: adaptForInk(stdout, terminal.isEntered),
-        exitOnCtrlC: false,
         isScreenReaderEnabled: isScreenReader,
         // useSessionState already limits the frame rate.
         maxFps: 240,
@@ -93,7 +88,6 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
       if (reason.kind === 'resume') continue
       if (reason.kind !== 'edit') return await printLastReport(session, services, options, reason)
       isEditing = true
-      await stopReading(stdin)
       await Promise.race([edit(session, services, reason.file, reason.line), exits.waitForItem()])
       isEditing = false
     }

@@ -13,7 +13,7 @@ export function getTerminalSize({ columns, rows }: NodeJS.WriteStream): Terminal
   return { columns: columns || 80, rows: rows || 24 }
 }
 
-/** Switches raw mode, bracketed paste and, optionally, the alternate screen on and off. */
+/** Switches reading, raw mode, bracketed paste and, optionally, the alternate screen on and off. */
 export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen: boolean) {
   let entered = false
   // Terminals rewrap the old frame on a resize, so Ink can't tell how many rows to erase.
@@ -22,8 +22,8 @@ export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen:
     isEntered: () => entered,
     enter() {
       entered = true
-      // Ink enables raw mode only after its first frame, so earlier keys would be echoed.
       stdin.setRawMode?.(true)
+      stdin.resume()
       stdout.write(enableBracketedPaste + (isFullScreen ? alternateScreen + clearScreen + hideCursor : ''))
       stdout.on('resize', clear)
     },
@@ -35,6 +35,8 @@ export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen:
       while (stdout.writableCorked) stdout.uncork()
       if (!stdout.destroyed)
         stdout.write(endOfUpdate + disableBracketedPaste + showCursor + (isFullScreen ? normalScreen : ''))
+      // An editor shares stdin, and must get every key.
+      stdin.pause()
       // Last, because this stops the process if the shell has already taken the terminal back.
       stdin.setRawMode?.(false)
     },
@@ -82,14 +84,6 @@ export function listenForJobControl(
       stopJob()
     },
   }
-}
-
-/** Releases stdin for a child process. After Ink removes its "readable" listener, pausing works only on a later tick. */
-export async function stopReading(stdin: NodeJS.ReadStream): Promise<void> {
-  await nextTurn()
-  stdin.resume()
-  stdin.pause()
-  await nextTurn()
 }
 
 /**

@@ -1,4 +1,4 @@
-// Writes to Ink's stdin, so that the input goes through Ink's own parser.
+// Writes to stdin the bytes that a terminal sends.
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import * as fc from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -19,21 +19,21 @@ const functionKeys = [
   ]),
 ].map((key) => esc + key)
 
+function Listener({ reported }: { reported: string[] }) {
+  useKeys(
+    (key) => reported.push(key),
+    (text) => reported.push(`paste ${text}`),
+  )
+  return null
+}
+
 /** Returns a function that writes each chunk as a separate read, and resolves to the keys and pastes that were reported. */
 async function listen() {
   const reported: string[] = []
-  function Listener() {
-    useKeys(
-      (key) => reported.push(key),
-      (text) => reported.push(`paste ${text}`),
-    )
-    return null
-  }
-  const { stdin } = await renderAt(<Listener />)
+  const { stdin } = await renderAt(<Listener reported={reported} />)
   return async (...chunks: string[]) => {
     for (const chunk of chunks) {
       stdin.write(chunk)
-      // Ink holds an unfinished sequence until the next turn.
       await nextTurn()
     }
     return reported.splice(0)
@@ -114,7 +114,17 @@ it.each([
   [[`${esc}[H${esc}OF${esc}[1~${esc}[4~`], ['home', 'end', 'home', 'end']],
   [[`${esc}[5~${esc}[6;2~${esc}[Z${esc}[3~`], ['page-up', 'page-down', 'shift-tab', 'backspace']],
   [[`${esc}[13;2u${esc}[99;5u`], ['enter', 'ctrl-c']],
+  [[`\u007f\b${esc}\u007f${esc}[127u`], ['backspace', 'backspace', 'backspace', 'backspace']],
+  [
+    [`\u0015\u0017\u001a\u0001\t \r${esc}\r`],
+    ['ctrl-u', 'ctrl-w', 'ctrl-z', 'tab', 'space', 'enter', 'enter'],
+  ],
+  [[`${esc}qé🎉${esc}${esc}j`], ['é', '🎉', 'esc', 'j']],
   // Split between reads.
+  [
+    [`${esc}[200~a${esc}`, '[201~q'],
+    ['paste a', 'q'],
+  ],
   [[`${esc}[1;`, '5Pq'], ['q']],
   [[`${esc}[`, 'A'], ['up']],
   [

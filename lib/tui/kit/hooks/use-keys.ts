@@ -1,64 +1,77 @@
-import { type Key, useInput } from 'ink'
-import { useRef } from 'react'
+// biome-ignore-all lint/suspicious/noControlCharactersInRegex: keys arrive as control characters and escape sequences
+import { useStdin } from 'ink'
+import { useLayoutEffect } from 'react'
 import type { KeyName } from '../keys/key-table.ts'
-import { useEscapeFilter } from './use-escape-filter.ts'
 
-// Ink passes on the bracketed paste markers without their leading Esc.
-const pasteStart = '[200~'
-const pasteEnd = '[201~'
-
-/** Reports keys by name, and pasted text separately, so that a paste never triggers commands. */
+/**
+ * Reports keys by name, and pasted text separately, so that a paste never triggers commands. Ink's `useInput` reports
+ * Alt-[, terminal strings and the rest of a delayed sequence as typed text, which would trigger them too.
+ */
 export function useKeys(onKey: (key: KeyName) => void, onPaste: (text: string) => void): void {
-  const pasted = useRef<string>(undefined)
-  useEscapeFilter()
-  useInput((input, key) => {
-    if (input === pasteStart) pasted.current = ''
-    else if (input === pasteEnd) {
-      onPaste(pasted.current ?? '')
-      pasted.current = undefined
-    } else if (pasted.current !== undefined) pasted.current += input
-    else for (const name of parseKeys(input, key)) onKey(name)
-  })
+  const { stdin } = useStdin()
+  useLayoutEffect(() => {
+    const read = createKeyReader(onKey, onPaste)
+    stdin.setEncoding('utf8')
+    stdin.on('data', read)
+    return () => void stdin.off('data', read)
+  }, [stdin, onKey, onPaste])
 }
 
-/** One Ink input event can hold several keys, if they were typed quickly. */
-function parseKeys(input: string, key: Key): KeyName[] {
-  // Ink also sets `meta` for Esc, so check Esc first.
-  if (key.escape) return ['esc']
-  if (key.tab && key.shift) return ['shift-tab']
-  const special = specialKeys.find(({ flag }) => key[flag])
-  if (special !== undefined) return [special.name]
-  if (key.ctrl) return ['c', 'u', 'w', 'z'].includes(input) ? [`ctrl-${input}`] : []
-  if (key.meta) return []
-  return [...input].map((character) => characterNames[character] ?? character)
+/** A control sequence (CSI or SS3), a string such as a hyperlink (OSC or DCS), a character set, or a character with or without Alt. */
+const anyToken = /\x1b{1,2}[[O]\[?[0-?]*[ -/]*[@-~]?|\x1b[\]P]\P{Cc}*\x07?|\x1b[()]\P{Cc}?|\x1b?./gsu
+const unfinishedSequence = /^\x1b+(?:[[O]\[?[0-?]*|[\]P]\P{Cc}*|[()])$/u
+
+/** A sequence can be split between two reads. Alt-[ looks like the first half of one, so the wait for the rest is short. */
+const sequenceTimeoutMs = 500
+
+function createKeyReader(onKey: (key: KeyName) => void, onPaste: (text: string) => void) {
+  let pasted: string | undefined
+  let unfinished = ''
+  let timer: NodeJS.Timeout | undefined
+  const giveUp = () => {
+    unfinished = ''
+  }
+  function readToken(token: string): void {
+    if (token === '\x1b[200~') pasted = ''
+    else if (token === '\x1b[201~') {
+      onPaste(pasted ?? '')
+      pasted = undefined
+    } else if (pasted === undefined) {
+      const name = namedKeys.find(([, pattern]) => pattern.test(token))?.[0]
+      if (name !== undefined || !/\p{Cc}/u.test(token)) onKey(name ?? token)
+    } else if (!token.startsWith('\x1b')) pasted += token
+  }
+  return (input: string) => {
+    const tokens = (unfinished + input).match(anyToken) ?? []
+    const last = tokens.at(-1) ?? ''
+    // Some terminals report Alt as a second Esc.
+    for (const token of tokens) readToken(token.replace('\x1b\x1b', '\x1b'))
+    const maySplitPasteEnd = pasted !== undefined && last.endsWith('\x1b')
+    unfinished = maySplitPasteEnd || unfinishedSequence.test(last) ? last : ''
+    clearTimeout(timer)
+    if (unfinished !== '') timer = setTimeout(giveUp, sequenceTimeoutMs).unref()
+  }
 }
 
-const specialKeys = [
-  { flag: 'upArrow', name: 'up' },
-  { flag: 'downArrow', name: 'down' },
-  { flag: 'leftArrow', name: 'left' },
-  { flag: 'rightArrow', name: 'right' },
-  { flag: 'pageUp', name: 'page-up' },
-  { flag: 'pageDown', name: 'page-down' },
-  { flag: 'home', name: 'home' },
-  { flag: 'end', name: 'end' },
-  { flag: 'return', name: 'enter' },
-  { flag: 'tab', name: 'tab' },
-  { flag: 'backspace', name: 'backspace' },
-  // Ink reports most terminals' Backspace as Delete.
-  { flag: 'delete', name: 'backspace' },
-] as const satisfies { flag: keyof Key; name: KeyName }[]
-
-const characterNames: { [character: string]: KeyName } = {
-  ' ': 'space',
-  '\r': 'enter',
-  '\n': 'enter',
-  '\t': 'tab',
-  '\b': 'backspace',
-  '\u007f': 'backspace',
-  '\u0003': 'ctrl-c',
-  '\u0015': 'ctrl-u',
-  '\u0017': 'ctrl-w',
-  '\u001a': 'ctrl-z',
-  '\u001b': 'esc',
-}
+/** Other control characters and sequences are ignored. Those that end in "u" come from a terminal that reports keys by code point. */
+const namedKeys: [KeyName, RegExp][] = [
+  ['up', /^\x1b(O|\[(1;\d+)?)[Aa]$/],
+  ['down', /^\x1b(O|\[(1;\d+)?)[Bb]$/],
+  ['right', /^\x1b(O|\[(1;\d+)?)[Cc]$/],
+  ['left', /^\x1b(O|\[(1;\d+)?)[Dd]$/],
+  ['home', /^\x1b((O|\[(1;\d+)?)H|\[[17](;\d+)?~|\[7[$^])$/],
+  ['end', /^\x1b((O|\[(1;\d+)?)F|\[[48](;\d+)?~|\[8[$^])$/],
+  ['page-up', /^\x1b\[\[?5((;\d+)?~|[$^])$/],
+  ['page-down', /^\x1b\[\[?6((;\d+)?~|[$^])$/],
+  ['shift-tab', /^\x1b\[((1;\d+)?Z|9;[2468]u)$/],
+  ['tab', /^(\x1b?\t|\x1b\[9(;\d+)?u)$/],
+  ['enter', /^(\x1b?[\r\n]|\x1b\[13(;\d+)?u)$/],
+  ['esc', /^\x1b(\[27(;\d+)?u)?$/],
+  ['space', /^( |\x1b\[32(;[12])?u)$/],
+  // Text fields have no cursor, so Delete works like Backspace.
+  ['backspace', /^(\x1b?[\x08\x7f]|\x1b\[(127(;\d+)?u|3(;\d+)?~|3[$^]))$/],
+  ['ctrl-c', /^(\x1b?\x03|\x1b\[99;5u)$/],
+  ['ctrl-u', /^(\x1b?\x15|\x1b\[117;5u)$/],
+  ['ctrl-w', /^(\x1b?\x17|\x1b\[119;5u)$/],
+  ['ctrl-z', /^(\x1b?\x1a|\x1b\[122;5u)$/],
+]
