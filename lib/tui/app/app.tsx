@@ -1,5 +1,5 @@
-import { Box, Text } from 'ink'
-import { useLayoutEffect, useMemo, useState } from 'react'
+import { type AppProps, Box, Text, useApp } from 'ink'
+import { type Ref, useImperativeHandle, useLayoutEffect, useMemo, useState } from 'react'
 import { toDemonstrationStyle } from '../../render/print/task-overview.ts'
 import { Footer } from '../kit/components/footer.tsx'
 import { SaveStatusContext } from '../kit/components/screen.tsx'
@@ -33,7 +33,10 @@ function showsProblemRun({ stack }: AppState): boolean {
   return owner !== undefined && runSlot.is(owner) && isProblemRun(owner.run)
 }
 
-export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
+/** `ref` receives Ink's `suspendTerminal`, which only a component can get. */
+export function App({ session, theme, ref }: { session: TuiSession; theme: Theme; ref?: Ref<AppProps> }) {
+  const inkApp = useApp()
+  useImperativeHandle(ref, () => inkApp, [inkApp])
   const state = useSessionState(session, getFrameMs)
   const { columns, rows } = useWindowSize()
   const demonstrationTheme = useMemo(() => toDemonstrationStyle(theme), [theme])

@@ -21,7 +21,6 @@ export type LeaveRequest =
 
 type InputOptions = {
   grading: TuiGrading
-  savedScroll: Map<string, number>
   unfinishedViews: ReadonlySet<symbol>
   /** Closes the top screen. Effects and views learn of it only at the next dispatch. */
   popWithoutEffects(): void
@@ -32,7 +31,7 @@ type InputOptions = {
 /** Looks up each key in the current screen's keymap, and carries out the intent that it's bound to. */
 export function createInput(
   store: AppStore,
-  { grading, savedScroll, unfinishedViews, popWithoutEffects, onLeave, onSuspend }: InputOptions,
+  { grading, unfinishedViews, popWithoutEffects, onLeave, onSuspend }: InputOptions,
 ) {
   const { dispatch, events, getState, notify, tryOrNotify } = store
   /** The intent of the last binding that was unavailable. Its notice lasts only while the keymap gives that reason. */
@@ -78,7 +77,6 @@ export function createInput(
         dispatch(playSlot.send({ kind: 'play-pause' }))
         return onLeave(intent)
       case 'grade':
-        savedScroll.clear()
         return grading.start(intent.task)
       case 'example':
         return grading.startExample(intent.example)
@@ -97,7 +95,6 @@ export function createInput(
   }
 
   function press(pressed: KeyName): unknown {
-    savedScroll.clear()
     events.emit('input')
     if (pressed === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
     if (pressed === 'ctrl-z') return onSuspend?.()

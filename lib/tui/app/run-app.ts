@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events'
-import { render } from 'ink'
-import { createElement } from 'react'
+import { type AppProps, render } from 'ink'
+import { createElement, createRef } from 'react'
 import { paintAnsi, paintPlain, shouldUseColor } from '../../render/format/paint.ts'
 import { detectSymbols, screenReaderSymbols } from '../../render/format/symbols.ts'
 import { renderBriefReport, renderFullReport } from '../../render/print/brief-report.ts'
@@ -59,38 +59,48 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
   const stopListening = listenForExit(options, { interrupt, end: exits.put, restore: terminal.leave })
   const jobControl = listenForJobControl(options.signals, {
     onSuspend: terminal.leave,
-    // The shell has reset the terminal's mode and drawn on the screen, so start the UI again.
+    // The shell has reset the terminal's mode and drawn on the screen, so draw the UI again.
     onResume: () => isEditing || exits.offer({ kind: 'resume' }),
   })
-  const onError = (error: unknown) => exits.put({ kind: 'error', error })
+  function takeTerminal() {
+    // A suspended job isn't told about a resize. This makes Node.js read the window's size again.
+    options.signals.emit('SIGWINCH')
+    terminal.enter()
+  }
+  function releaseTerminal() {
+    // In screen-reader mode, Ink leaves the cursor at the end of its last line.
+    if (isScreenReader) stdout.write('\n')
+    terminal.leave()
+  }
   try {
-    for (;;) {
-      // A suspended job isn't told about a resize. This makes Node.js read the window's size again.
-      options.signals.emit('SIGWINCH')
-      terminal.enter()
-      onResize()
-      const ink = render(createElement(App, { session, theme }), {
-        stdin,
-        stderr,
-        stdout: adaptForInk(stdout, terminal.isEntered),
-        isScreenReaderEnabled: isScreenReader,
-        // useSessionState already limits the frame rate.
-        maxFps: 240,
-      })
-      ink.waitUntilExit().catch(onError)
-      const reason = await exits.next()
-      session.events.emit('suspend')
-      ink.unmount()
-      // In screen-reader mode, Ink leaves the cursor at the end of its last line.
-      if (isScreenReader) stdout.write('\n')
-      terminal.leave()
-      if (reason.kind === 'error') throw reason.error
-      if (reason.kind === 'resume') continue
-      if (reason.kind !== 'edit') return await printLastReport(session, services, options, reason)
-      isEditing = true
-      await Promise.race([edit(session, services, reason.file, reason.line), exits.waitForItem()])
-      isEditing = false
+    takeTerminal()
+    const app = createRef<AppProps>()
+    const ink = render(createElement(App, { session, theme, ref: app }), {
+      stdin,
+      stderr,
+      stdout: adaptForInk(stdout, terminal.isEntered),
+      isScreenReaderEnabled: isScreenReader,
+      // useSessionState already limits the frame rate.
+      maxFps: 240,
+    })
+    ink.waitUntilExit().catch((error: unknown) => exits.put({ kind: 'error', error }))
+    let reason = await exits.next()
+    while (reason.kind === 'edit' || reason.kind === 'resume') {
+      releaseTerminal()
+      const suspension = await app.current?.suspendTerminal()
+      if (reason.kind === 'edit') {
+        isEditing = true
+        await Promise.race([edit(session, services, reason.file, reason.line), exits.waitForItem()])
+        isEditing = false
+      }
+      takeTerminal()
+      await suspension?.resume()
+      reason = await exits.next()
     }
+    ink.unmount()
+    releaseTerminal()
+    if (reason.kind === 'error') throw reason.error
+    return await printLastReport(session, services, options, reason)
   } finally {
     terminal.leave()
     await session.close()

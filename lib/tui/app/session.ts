@@ -52,7 +52,6 @@ export function createSession(
 ) {
   const { editorError, base: baseFolder } = services
   const events: SessionView['events'] = new EventEmitter()
-  const savedScroll = new Map<string, number>()
   const unfinishedViews = new Set<symbol>()
   let state: AppState = { stack: [], closed: {}, notice: '', size, isScreenReader, editorError, baseFolder }
   let isClosed = false
@@ -83,7 +82,6 @@ export function createSession(
   const unwatchRecord = watchOtherTerminals(store)
   const { handleIntent, press, paste } = createInput(store, {
     grading,
-    savedScroll,
     unfinishedViews,
     popWithoutEffects() {
       state = reduce(state, { kind: 'pop' })
@@ -115,7 +113,6 @@ export function createSession(
       return state
     },
     events,
-    savedScroll,
     unfinishedViews,
     /** The newest report for the task last graded here, even if another terminal has graded it since. */
     get lastReport() {

@@ -13,7 +13,10 @@ export function getTerminalSize({ columns, rows }: NodeJS.WriteStream): Terminal
   return { columns: columns || 80, rows: rows || 24 }
 }
 
-/** Switches reading, raw mode, bracketed paste and, optionally, the alternate screen on and off. */
+/**
+ * Switches reading, raw mode, bracketed paste and, optionally, the alternate screen on and off. Ink's `alternateScreen`
+ * option doesn't move the cursor to the top, so a frame would start on the prompt's row.
+ */
 export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen: boolean) {
   let entered = false
   // Terminals rewrap the old frame on a resize, so Ink can't tell how many rows to erase.

@@ -20,22 +20,13 @@ export function useScroll(
   height: number,
   { isActive = true, focusRow, focusHeight = 1, resetKey = '' }: ScrollOptions,
 ): number {
-  const { events, savedScroll } = useContext(SessionContext) ?? {}
+  const events = useContext(SessionContext)?.events
   const [manual, setManual] = useState<number>()
   const [last, setLast] = useState({ focusRow, resetKey })
   if (focusRow !== last.focusRow || resetKey !== last.resetKey) {
     setLast({ focusRow, resetKey })
     setManual(undefined)
   }
-  const viewKey = `${isActive} ${focusRow} ${resetKey}`
-  if (manual === undefined && savedScroll?.has(viewKey)) setManual(savedScroll.get(viewKey))
-  useLayoutEffect(() => {
-    if (manual === undefined) return
-    // Views with the same key scroll together, and each one clamps the position to its own length.
-    const save = () => savedScroll?.set(viewKey, Math.max(manual, savedScroll.get(viewKey) ?? 0))
-    events?.on('suspend', save)
-    return () => void events?.off('suspend', save)
-  })
   const clamp = (row: number) => Math.max(0, Math.min(row, rowCount - height))
   const centered = (focusRow ?? 0) - Math.max(0, Math.ceil((height - focusHeight) / 2))
   useLayoutEffect(() => {

@@ -8,8 +8,6 @@ import type { AppStore } from '../store/store.ts'
 export type SessionView = {
   readonly state: AppState
   events: AppStore['events']
-  /** Ink is unmounted while the editor runs, so views leave their scroll positions here until the next key or grading. */
-  savedScroll: Map<string, number>
   /** The views that continue below the window. */
   unfinishedViews: Set<symbol>
   previewTask(task: Task): TaskSections | undefined

@@ -25,7 +25,6 @@ export type AppStore = {
     scroll: [ScrollCommand]
     /** The session's `unfinishedViews` changed. */
     overflow: []
-    suspend: []
   }>
 }
 
