@@ -44,7 +44,7 @@ export function App({ session, theme, ref }: { session: TuiSession; theme: Theme
   return (
     <SessionContext value={session}>
       <ThemeContext value={showsProblemRun(state) ? demonstrationTheme : theme}>
-        {/* Ink clears the whole terminal for every frame that is as tall as the window. */}
+        {/* On Windows, Ink clears the whole terminal for every frame that is as tall as the window. */}
         <Box flexDirection="column" height={Math.max(1, rows - 1)}>
           {columns < minSize.columns || rows < minSize.rows ? (
             // A resize clears the screen and Ink skips unchanged frames, so the text must depend on the size.

@@ -90,13 +90,12 @@ export function listenForJobControl(
 }
 
 /**
- * The stream that Ink draws on. It gives a terminal that reports 0×0 the default size, and drops Ink's output while
- * `canDraw` is false, so that it can't draw over the shell. It also keeps the user's scrollback, which Ink 6.8 erases
- * when the window gets shorter than the last frame.
+ * The stream that Ink draws on. It gives a terminal that reports 0×0 the default size, where Ink would run `tput` for
+ * every frame. It also drops Ink's output while `canDraw` is false, so that it can't draw over the shell.
  */
 export function adaptForInk(stdout: NodeJS.WriteStream, canDraw = () => true): NodeJS.WriteStream {
   const write = (text: string, onWritten?: () => void) =>
-    stdout.write(canDraw() ? text.replace(eraseScrollback, '') : '', onWritten)
+    stdout.write(canDraw() ? text : '', onWritten)
   return new Proxy(stdout, {
     get(target, name) {
       if (name === 'write') return write
@@ -113,7 +112,6 @@ const disableBracketedPaste = '\u001b[?2004l'
 const alternateScreen = '\u001b[?1049h'
 const normalScreen = '\u001b[?1049l'
 const clearScreen = '\u001b[2J\u001b[H'
-const eraseScrollback = '\u001b[3J'
 const hideCursor = '\u001b[?25l'
 const showCursor = '\u001b[?25h'
 /** Ends synchronized output, in case Ink was interrupted during a frame. */
