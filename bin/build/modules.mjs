@@ -39,6 +39,16 @@ async function bundleForRealm(entryPoint, globalName, options) {
   return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
 }
 
+/** @type {import('esbuild').BuildOptions} */
+const urlOptions = {
+  // As it loads, whatwg-url reads two getters of this hidden class. They must throw for any other object.
+  banner: {
+    js: 'class SharedArrayBuffer { get byteLength() { throw new TypeError() } get growable() { throw new TypeError() } }',
+  },
+  // The URL class uses only UTF-8, and the other encodings' tables would add half to the package's size.
+  alias: { '@exodus/bytes/encoding.js': '@exodus/bytes/encoding-lite.js' },
+}
+
 /** Bundles each package of the sandbox separately, so that a program loads only those it uses. */
 export async function bundlePackages() {
   const names =
@@ -55,6 +65,7 @@ export async function bundlePackages() {
       minifyWhitespace: true,
       // is-callable's package.json has a string for "sideEffects". esbuild then keeps its code, which is safe.
       logOverride: { 'package.json': 'silent' },
+      ...(name === 'whatwg-url' && urlOptions),
     }),
   ])
   return JSON.stringify(Object.fromEntries(await Promise.all(sources)))
