@@ -29,8 +29,10 @@ function buildOutline(text: string, nodes: Syntax[], babelTokens: BabelToken[]):
   const functions = nodes
     .filter((node) => node.params && node.body)
     .map(({ loc }) => ({ first: loc.start.line, last: loc.end.line }))
-  const declared = nodes.flatMap(({ id, params = [], param }) => {
-    const names = [id, ...params, param].flatMap((part) => (part ? listNodes(part) : [])).filter(isIdentifier)
+  const declared = nodes.flatMap(({ id, params = [], param, body }) => {
+    // Type parameters and the parameters of a function type have no body, and declare no variable.
+    const parts = [id, ...(body ? params : []), param]
+    const names = parts.flatMap((part) => (part ? listNodes(part) : [])).filter(isIdentifier)
     return [...new Set(names.map(({ name }) => String(name)))]
   })
   const reusedNames = declared.filter((name, index) => declared.indexOf(name) !== index)
@@ -45,7 +47,7 @@ function listStatements(nodes: Syntax[]): SourceOutline['statements'] {
   const operands = nodes
     .filter(({ type }) => type === 'LogicalExpression')
     .map(({ right }) => right as Syntax)
-    .filter(({ type }) => type === 'CallExpression')
+    .filter(({ type }) => type === 'CallExpression' || type === 'ImportExpression')
   return [...statements, ...arrowBodies, ...operands]
     .filter(({ type }) => type !== 'BlockStatement')
     .map((node) => {
@@ -88,6 +90,9 @@ const canResume = (node: Syntax) =>
 
 const isIdentifier = ({ type }: Syntax) => type === 'Identifier'
 
+/** The last two are the parts of a template. */
+const literalLabels = ['string', 'regexp', 'num', 'bigint', '...${', '...`']
+
 /** Only the syntax tree knows whether a word such as `delete` or `type` is a keyword where it stands. */
 function classifyToken(
   { type, start }: BabelToken,
@@ -96,5 +101,5 @@ function classifyToken(
   if (typeof type === 'string') return 'comment'
   if (identifiers.has(start)) return undefined
   if (type.keyword || type.label === 'name') return 'keyword'
-  return ['string', 'template', '`', 'regexp', 'num', 'bigint'].includes(type.label) ? 'literal' : undefined
+  return literalLabels.includes(type.label) ? 'literal' : undefined
 }

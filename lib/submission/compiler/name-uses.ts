@@ -22,7 +22,7 @@ const typeFields = [
   'typeAnnotation',
   'typeParameters',
   'typeArguments',
-  'superTypeParameters',
+  'superTypeArguments',
   'returnType',
   'implements',
 ]
