@@ -21,6 +21,10 @@ export type Syntax = {
 
 /** Parses a file as the learner wrote it. Unlike acorn, Babel reads TypeScript and can recover from errors. */
 export function parseSource(text: string, options: ParserOptions) {
-  const file = parse(text, { sourceType: 'module', plugins: ['typescript', 'decorators'], ...options })
+  const file = parse(text, {
+    sourceType: 'module',
+    plugins: ['typescript', 'decorators', 'decoratorAutoAccessors'],
+    ...options,
+  })
   return { program: file.program as Syntax, tokens: file.tokens ?? [] }
 }

@@ -18,3 +18,7 @@ it.each([
 ])('counts only variables as reused names after `%s`', (code, names) => {
   expect(outlineSource(`${code}\nconst value = 1`)?.reusedNames).toEqual(names)
 })
+
+it('parses an auto-accessor, which the bundler accepts', () => {
+  expect(outlineSource('class Counter { accessor count = 0 }')).toBeDefined()
+})
