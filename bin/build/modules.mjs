@@ -45,6 +45,11 @@ const urlOptions = {
   banner: {
     js: 'class SharedArrayBuffer { get byteLength() { throw new TypeError() } get growable() { throw new TypeError() } }',
   },
+  // Its encoders' browser build needs a TextDecoder for every encoding. The portable build looks for optional globals,
+  // such as Buffer, which would load that package too. `global` is an empty object.
+  platform: 'neutral',
+  mainFields: ['main'],
+  define: { globalThis: 'global' },
   // The URL class uses only UTF-8, and the other encodings' tables would add half to the package's size.
   alias: { '@exodus/bytes/encoding.js': '@exodus/bytes/encoding-lite.js' },
 }
