@@ -1,15 +1,10 @@
 const ErrorConstructor = Error
 
-/** V8's message for `set.union(array)`. That's a common mistake, because messages hold arrays. */
-const notSetLikeMessage = 'The .size property is NaN'
-const notSetLikeAdvice = 'this Set method needs another Set. If you have an array, pass `new Set(array)`'
-
 /** Describes any thrown value. Never throws, even if the value's getters do. */
 export function describeError(error: unknown): string {
   try {
     if (typeof error === 'object' && error !== null) {
       const { name, message } = error as { name?: unknown; message?: unknown }
-      if (message === notSetLikeMessage) return `TypeError: ${notSetLikeAdvice}`
       if (typeof message === 'string') return typeof name === 'string' ? `${name}: ${message}` : message
       return 'an object that is not an Error was thrown'
     }

@@ -22,6 +22,7 @@ export type IncarnationContext = Pick<NodeJsHost, 'loadModule' | 'rejectFeature'
 
 const { defineProperty } = Object
 const { apply } = Reflect
+const { isArray } = Array
 const { then } = Promise.prototype
 const resolvePromise = Promise.resolve.bind(Promise)
 
@@ -34,6 +35,7 @@ export function installGlobals(current: () => IncarnationContext): void {
   delete (Date.prototype as { toTemporalInstant?: unknown }).toTemporalInstant
   const random = () => current().port.random()
   labelOpaqueObjects()
+  rejectArraysInSetMethods()
   Math.random = random
   const globals = {
     Date: createDate(() => current().now()),
@@ -77,6 +79,22 @@ export function installGlobals(current: () => IncarnationContext): void {
 /** Defines a property with the attributes of a built-in's. */
 function define(target: object, key: PropertyKey, value: unknown): void {
   defineProperty(target, key, { value, writable: true, configurable: true, enumerable: false })
+}
+
+/** Messages hold arrays, so `set.union(array)` is a common mistake. V8 would only say "The .size property is NaN". */
+function rejectArraysInSetMethods(): void {
+  const names = 'difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union'
+  for (const name of names.split(' ')) {
+    const native = Reflect.get(Set.prototype, name)
+    const { [name]: method } = {
+      [name](other: unknown) {
+        if (isArray(other) && !('size' in other))
+          throw new TypeError(`${name} needs a Set, not an array. Pass \`new Set(array)\``)
+        return apply(native, this, [other])
+      },
+    }
+    define(Set.prototype, name, method)
+  }
 }
 
 /** Globals by the module that exports them. Each incarnation loads its own copy on first use. */

@@ -81,9 +81,16 @@ describe('newer built-ins', () => {
     expect(logs).toEqual(['undefined', 'undefined'])
   })
 
+  it('explain an array in place of a Set to a program that catches the error', async () => {
+    const [log] = await readLogs(
+      'try { new Set().isSubsetOf([]) } catch (error) { console.log(error.message) }',
+    )
+    expect(log).toBe('isSubsetOf needs a Set, not an array. Pass `new Set(array)`')
+  })
+
   it.each([
-    ['new Set().union([1])', 11, expect.stringMatching(/^TypeError: .* pass `new Set\(array\)`$/)],
-    ['new Set().isSubsetOf([])', 11, expect.stringMatching(/^TypeError: .* pass `new Set\(array\)`$/)],
+    ['new Set().union([1])', 11, 'TypeError: union needs a Set, not an array. Pass `new Set(array)`'],
+    ['new Set().union()', 11, expect.stringMatching(/^TypeError: .* must be an object$/)],
     ['[].keys().map(1)', 11, expect.stringMatching(/^TypeError: .* is not a function$/)],
     ['Map.groupBy([1], () => { throw new Error("own") })', 32, 'Error: own'],
   ])("locate the error of %s in the learner's code", async (code, column, error) => {
