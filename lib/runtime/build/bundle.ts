@@ -99,12 +99,8 @@ async function bundleWith(
       sourcemap: 'external',
       sourcesContent: true,
       logLevel: 'silent',
-      supported: {
-        // A real import() would leave the node's realm.
-        'dynamic-import': false,
-        // acorn rejects `using` at the top level of a script, where a stdin/stdout program may have it.
-        using: false,
-      },
+      // A real import() would leave the node's realm.
+      supported: { 'dynamic-import': false, ...options.supported },
       tsconfigRaw: '{}',
       loader: loaders,
       plugins: [specialImports, ...(options.plugins ?? []), ...(confinement ? [confinement.plugin] : [])],
@@ -271,6 +267,8 @@ function createNodeJsBuildOptions(file: string): BuildOptions {
     },
     format: 'esm',
     conditions: ['node'],
+    // acorn rejects `using` at the top level of a script.
+    supported: { using: false },
     define: { 'require.main': 'module', 'import.meta': '__meta' },
     plugins: [shimModules(builtInModuleNames)],
   }

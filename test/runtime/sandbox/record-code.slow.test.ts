@@ -102,6 +102,19 @@ describe('lines', () => {
     expect(handled.changes).toContainEqual({ path: ['calls', '0'], to: '1' })
   })
 
+  it('show no bundler code for a `using` declaration', async () => {
+    const { handled } = await record(
+      inHandler('using timer = setTimeout(() => {}, 1)\nthrow new Error("no")'),
+    )
+    expect(listLines(handled)).toEqual([6, 7, 8])
+    expect(JSON.stringify(handled)).not.toContain('_stack')
+  })
+
+  it('include a top-level `using` declaration of a stdin/stdout node', async () => {
+    const { calls } = await record('process.stdin.resume()\nusing timer = setTimeout(() => {}, 1)')
+    expect(listLines(calls[0] as RecordedCall)).toContain(2)
+  })
+
   it('end at the throw of a run that threw', async () => {
     const { handled, calls } = await record(inHandler('throw new Error("no")'))
     expect(calls.at(-1)).toBe(handled)
