@@ -42,4 +42,4 @@ function createHash(name: string) {
 }
 
 /** Returns one character per byte, because `host.hash` takes a string. Lone surrogates become U+FFFD, as in Node.js. */
-const encodeUtf8 = (text: string) => unescape(encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd')))
+const encodeUtf8 = (text: string) => unescape(encodeURIComponent(text.toWellFormed()))

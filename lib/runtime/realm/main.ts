@@ -229,8 +229,7 @@ const machines = new WeakMap<object, object[]>()
 const releaseCallbacks: (() => void)[] = []
 
 function createWasmContext(module: object, reusesInstances: boolean): WasmContext {
-  const idle = machines.get(module) ?? []
-  machines.set(module, idle)
+  const idle = machines.getOrInsert(module, [])
   return {
     WebAssembly,
     module,

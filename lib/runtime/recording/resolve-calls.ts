@@ -48,8 +48,7 @@ export function resolveCalls(
   }
   const variablesByNode = new Map<string, Variables>()
   return calls.map(({ timers, locals, lastVisits, discardedReplies, ...call }) => {
-    const variables: Variables = variablesByNode.get(call.node) ?? new Map()
-    variablesByNode.set(call.node, variables)
+    const variables = variablesByNode.getOrInsert(call.node, new Map())
     const lostInRestart = call.activity === startupLabel ? removeAll(variables) : []
     const changes = call.changes.map(([path, value, site]) =>
       locate(applyChange(variables, path, value), site),
@@ -103,8 +102,7 @@ function createLineResolver({ sites, counters }: InstrumentedProgram) {
       const count = probed[index + 1] as number
       const line = sites[site]
       if (line === undefined) continue
-      if (counterSites.has(site))
-        countsByLine.set(line, (countsByLine.get(line) ?? new Map()).set(site, count))
+      if (counterSites.has(site)) countsByLine.getOrInsert(line, new Map()).set(site, count)
       else continuationLines.push(line)
     }
     const lines = Array.from(countsByLine, ([line, counts]) =>

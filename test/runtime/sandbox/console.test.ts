@@ -104,7 +104,7 @@ describe('console', () => {
     expect(getLogs(await run(code))).toEqual(runInNode(code))
   })
 
-  // Node.js 26 prints "Proxy({ a: 1 })", but a run's logs must be the same on every version.
+  // Node.js prints "Proxy({ a: 1 })", but only V8 can tell a proxy from its target.
   it('prints a proxy as its target', async () => {
     expect(getLogs(await run('console.log(new Proxy({ a: 1 }, {}))'))).toEqual(['{ a: 1 }'])
   })
