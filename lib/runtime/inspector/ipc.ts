@@ -20,8 +20,6 @@ export type InspectorJob = {
 
 /** Inspector process to parent, one JSON line each. */
 export type InspectorMessage =
-  | { kind: 'waiting'; url: string; call: RunnerCall }
-  | { kind: 'attached' }
-  | InspectorOutcome
+  { kind: 'waiting'; url: string; call: RunnerCall } | { kind: 'attached' } | InspectorOutcome
 
 export type InspectorOutcome = { kind: 'finished' } | { kind: 'port-unavailable' } | { kind: 'no-such-call' }

@@ -72,7 +72,7 @@ export class EventUnpacker {
   add(packed: PackedEvents, blocks: BodyBlock[] = []): void {
     for (const block of blocks) this.#contents.push(...readBodyBlock(block))
     const { events } = this
-    for (let next = 0; next < packed.length; ) {
+    for (let next = 0; next < packed.length;) {
       const id = events.length
       const tag = packed[next++]
       if (typeof tag === 'object') {
