@@ -44,6 +44,7 @@ function emptyAfterTest(ink: ReturnType<typeof render>): void {
 export async function renderAt(element: ReactElement, { columns, rows } = defaultSize) {
   const ink = render(<Text />)
   Object.defineProperties(ink.stdout, { columns: { value: columns }, rows: { value: rows } })
+  ink.stdout.setMaxListeners(0)
   emptyAfterTest(ink)
   await settle(() => ink.rerender(element))
   return { ...ink, text: () => stripVTControlCharacters(ink.lastFrame() ?? '') }

@@ -1,4 +1,4 @@
-import { Box, type Instance, render, Text } from 'ink'
+import { Box, type Instance, render, Text, useWindowSize } from 'ink'
 import { useEffect, useState } from 'react'
 import { formatShortTime } from '../../common/format.ts'
 import { sanitize } from '../../render/format/text.ts'
@@ -16,7 +16,6 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { Pane } from '../kit/components/pane.tsx'
 import { Field } from '../kit/components/text.tsx'
 import { type Theme, ThemeContext, useTheme } from '../kit/hooks/use-theme.ts'
-import { useWindowSize } from '../kit/hooks/use-window-size.ts'
 import { PropagationTable } from '../kit/panes/propagation-table.tsx'
 import { adaptForInk } from './terminal.ts'
 

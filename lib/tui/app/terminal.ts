@@ -94,8 +94,9 @@ export function listenForJobControl(
  * every frame. It also drops Ink's output while `canDraw` is false, so that it can't draw over the shell.
  */
 export function adaptForInk(stdout: NodeJS.WriteStream, canDraw = () => true): NodeJS.WriteStream {
-  const write = (text: string, onWritten?: () => void) =>
-    stdout.write(canDraw() ? text : '', onWritten)
+  // Every `useWindowSize` adds a listener, and Node.js warns above ten.
+  stdout.setMaxListeners(0)
+  const write = (text: string, onWritten?: () => void) => stdout.write(canDraw() ? text : '', onWritten)
   return new Proxy(stdout, {
     get(target, name) {
       if (name === 'write') return write

@@ -1,6 +1,5 @@
-import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled, useWindowSize } from 'ink'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 import { formatKeys, getKeys, type KeyBinding } from '../keys/keymap.ts'
 
 /** A narrower footer has room to pin only the help, which names the action list's key. */

@@ -1,8 +1,7 @@
-import { Box, Text } from 'ink'
+import { Box, Text, useWindowSize } from 'ink'
 import { createContext, type ReactNode, useContext } from 'react'
 import { measureWidth } from '../../../render/format/text.ts'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 import { PaddedText } from './text.tsx'
 
 /** `mark` goes before a screen's status. Without one, `tip` does, if there's room. `error` goes below the screen. */

@@ -1,4 +1,4 @@
-import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled, useWindowSize } from 'ink'
 import { useMemo } from 'react'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { wrap } from '../../../render/format/text.ts'
@@ -8,7 +8,6 @@ import { describeTableSetup, renderTableEnding, renderTableRun } from '../../../
 import { getSlideIndex, isAtEnd } from '../../../render/viewer/playback.ts'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { ExampleState, TablePlayback } from '../store/example-state.ts'
 
 const minRowsForIntro = 20

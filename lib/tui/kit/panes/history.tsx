@@ -1,4 +1,4 @@
-import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled, useWindowSize } from 'ink'
 import { countPrefix } from '../../../common/collections.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { renderHistory } from '../../../render/pictures/history/history-text.ts'
@@ -9,7 +9,6 @@ import { ScrollText } from '../components/scroll-view.tsx'
 import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 
 /** A screen reader repeats the playground after each key, so it gets only the newest rows. */
 const maxSpokenRows = 6

@@ -1,4 +1,4 @@
-import { Text, useIsScreenReaderEnabled } from 'ink'
+import { Text, useIsScreenReaderEnabled, useWindowSize } from 'ink'
 import { buildNetworkPicture } from '../../../render/pictures/network/picture.ts'
 import {
   describeNetworkPicture,
@@ -10,7 +10,6 @@ import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 
 type NetworkPaneProps = { viewer: RunViewerState; isFocused?: boolean; width?: number }
 

@@ -1,10 +1,9 @@
-import { Box, Text } from 'ink'
+import { Box, Text, useWindowSize } from 'ink'
 import { formatExactTime } from '../../../common/format.ts'
 import { timeToPosition } from '../../../render/viewer/timeline.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Plot } from '../components/plot.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 import { listTimelineMarkers, renderTimeAxis } from './time-axis.ts'
 
 /** The clock that the table, the network and the logs share. */

@@ -1,4 +1,4 @@
-import { Text, useIsScreenReaderEnabled } from 'ink'
+import { Text, useIsScreenReaderEnabled, useWindowSize } from 'ink'
 import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
 import { renderFailure } from '../../../render/pictures/table/failure-text.ts'
 import { describeFrame } from '../../../render/pictures/table/frame-text.ts'
@@ -7,7 +7,6 @@ import { buildViewerFrame, getFrameOptions, type TableMode } from '../../../rend
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Plot } from '../components/plot.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 
 /** Fills its parent with a headline, the table at the viewer's clock, and a legend. */
 export function PropagationTable({

@@ -1,4 +1,4 @@
-import { Box } from 'ink'
+import { Box, useWindowSize } from 'ink'
 import { describeCuts } from '../../../analysis/propagation/active-faults.ts'
 import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { formatExactTime } from '../../../common/format.ts'
@@ -13,7 +13,6 @@ import { Pane, paneMargin } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { Lines, Paragraph } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { useWindowSize } from '../hooks/use-window-size.ts'
 import { HistoryTable } from './history.tsx'
 import { PropagationTable } from './propagation-table.tsx'
 

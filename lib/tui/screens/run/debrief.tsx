@@ -1,4 +1,4 @@
-import { Box, useIsScreenReaderEnabled } from 'ink'
+import { Box, useIsScreenReaderEnabled, useWindowSize } from 'ink'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import {
   joinParagraphs,
@@ -15,7 +15,6 @@ import type { Debrief } from '../../../rules/grader/lesson.ts'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { Lines } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 
 type DebriefProps = { report: Report; debrief: Debrief; isOwn: boolean }
 
