@@ -3,13 +3,16 @@ import { type RefObject, useInsertionEffect, useLayoutEffect, useRef, useState }
 
 type BoxSize = { width: number; height: number }
 
-/** Ink has no resize observer, and a component that renders on its own can resize its parents and siblings. */
+/** A component that renders on its own can resize its parents and siblings, so each render measures every box. */
 const observers = new Set<() => void>()
 
 /** Longer than Ink's render throttle (`maxFps` in run-app.ts). */
 const redrawMs = 8
 
-/** The size that Ink's layout gave the `<Box>` with the returned ref. It's zero until the first layout. */
+/**
+ * The size that Ink's layout gave the `<Box>` with the returned ref. It's zero until the first layout. Ink's
+ * `useBoxMetrics` measures in a later turn of the event loop, so a busy machine can show the unmeasured frame.
+ */
 export function useBoxSize(): [RefObject<DOMElement | null>, BoxSize] {
   const ref = useRef<DOMElement>(null)
   const [size, setSize] = useState({ width: 0, height: 0 })
