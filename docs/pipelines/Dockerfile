@@ -8,7 +8,7 @@
 #     workbench class submissions --jobs 2 --report out
 #
 # The three security options let bubblewrap create namespaces and mount /proc. See ../teaching.md.
-# The image has no Go toolchain, so add one if your learners submit Go. Without a network, their modules must be vendored,
+# The image has no Go toolchain, so add Go 1.27 or later if your learners submit Go. Without a network, their modules must be vendored,
 # or already verified in a writable GOCACHE.
 FROM node:26-bookworm-slim
 RUN apt-get update && apt-get install -y --no-install-recommends bubblewrap && rm -rf /var/lib/apt/lists/*

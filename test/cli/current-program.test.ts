@@ -194,6 +194,6 @@ it('says to install Go before it creates anything', async () => {
   expect(result).toMatchObject({
     code: 3,
     stdout: '',
-    stderr: expect.stringMatching(/^[^\n]*Install Go 1\.21/),
+    stderr: expect.stringMatching(/^[^\n]*Install Go 1\.27/),
   })
 })

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { spawn } from 'cross-spawn'
+import { assertGoVersion, goInstallAdvice } from '../../common/go-version.ts'
 import { UserError } from '../../common/user-error.ts'
 import { findExecutable } from '../process/find-executable.ts'
 import { getGroupId, killGroupsSync, spawnGroup } from '../process/process-group.ts'
@@ -21,8 +22,6 @@ import {
 import { findEncodingError } from './encoding-error.ts'
 import { writeGoOverlay } from './go-overlay.ts'
 
-const minGoMinorVersion = 21
-
 /** Not ENOENT, which any missing file has. */
 const notOnPath = 'GO_NOT_ON_PATH'
 
@@ -33,10 +32,10 @@ const notOnPath = 'GO_NOT_ON_PATH'
 export async function buildGo(file: string): Promise<BundleResult> {
   const folder = path.dirname(file)
   try {
-    const { settings, env } = await selectWasmToolchain(folder)
+    const settings = await readGoSettings(folder)
     const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
     const output = path.join(settings.GOCACHE, 'gossip-workbench', name)
-    const code = await compileWasm(await findBuildTarget(file), folder, output, settings, env)
+    const code = await compileWasm(await findBuildTarget(file), folder, output, settings)
     return toBundleResult(file, code, findModuleRoot(folder))
   } catch (error) {
     return { kind: 'build-error', error: await toBuildError(error, file) }
@@ -44,7 +43,7 @@ export async function buildGo(file: string): Promise<BundleResult> {
 }
 
 export function hasGoToolchain(): Promise<boolean> {
-  return go(['version'], tmpdir(), { GOTOOLCHAIN: 'local' }).then(
+  return readGoSettings(tmpdir(), { GOTOOLCHAIN: 'local' }).then(
     () => true,
     () => false,
   )
@@ -52,25 +51,12 @@ export function hasGoToolchain(): Promise<boolean> {
 
 type GoSettings = Record<'GOROOT' | 'GOCACHE' | 'GOMODCACHE' | 'GOPROXY' | 'GOVERSION', string>
 
-export async function readGoSettings(cwd: string, env: object): Promise<GoSettings> {
-  return JSON.parse(
-    await go(['env', '-json', 'GOROOT', 'GOCACHE', 'GOMODCACHE', 'GOPROXY', 'GOVERSION'], cwd, env),
-  )
-}
-
-/** Go 1.21 to 1.23 lack wasm_exec.js if GOTOOLCHAIN downloaded them. A newer installed Go can build the same module. */
-export async function selectWasmToolchain(cwd: string): Promise<{ settings: GoSettings; env: object }> {
-  const selected = { settings: await readGoSettings(cwd, wasmTarget), env: wasmTarget }
-  if (findWasmScript(selected.settings) !== undefined) return selected
-  const env = { ...wasmTarget, GOTOOLCHAIN: 'local' }
-  const settings = await readGoSettings(cwd, env)
-  const isNewer = settings.GOVERSION.localeCompare(selected.settings.GOVERSION, 'en', { numeric: true }) > 0
-  return isNewer && findWasmScript(settings) !== undefined ? { settings, env } : selected
-}
-
-/** Go's own interface between WebAssembly and JavaScript, which must come from the version that built the program. */
-function findWasmScript({ GOROOT }: GoSettings): string | undefined {
-  return ['lib', 'misc'].map((top) => path.join(GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync)
+/** Describes the toolchain that Go selects in `cwd`. Throws a UserError if it's too old. */
+export async function readGoSettings(cwd: string, env: object = {}): Promise<GoSettings> {
+  const names = ['GOROOT', 'GOCACHE', 'GOMODCACHE', 'GOPROXY', 'GOVERSION']
+  const settings: GoSettings = JSON.parse(await go(['env', '-json', ...names], cwd, env))
+  assertGoVersion(settings.GOVERSION)
+  return settings
 }
 
 /** Builds `target`, a package or file, into the file `output` and returns the code for a bundle. */
@@ -79,36 +65,24 @@ export async function compileWasm(
   cwd: string,
   output: string,
   settings: GoSettings,
-  env: object,
+  env: object = wasmTarget,
 ): Promise<string> {
-  const minorVersion = Number(/^go1\.(\d+)/.exec(settings.GOVERSION)?.[1])
-  // Older versions have a different interface to JavaScript.
-  if (minorVersion < minGoMinorVersion)
-    throw new UserError(
-      'old-go',
-      `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. ` +
-        'Install a newer version from https://go.dev/dl, ' +
-        'or build the program and pass the executable to `grade --bin` or `test --bin`.',
-      3,
-    )
-  const script = findWasmScript(settings)
-  if (script === undefined) {
-    const download =
-      minorVersion < 24 ? 'Set GOTOOLCHAIN=go1.24.0 to download a Go that has it, or install' : 'Install'
+  // Go's own interface between WebAssembly and JavaScript must come from the version that builds the program.
+  const script = path.join(settings.GOROOT, 'lib/wasm/wasm_exec.js')
+  if (!existsSync(script))
     throw new UserError(
       'no-wasm-exec',
       `The simulator needs Go's wasm_exec.js, which this copy of ${settings.GOVERSION} lacks:\n` +
-        `  ${settings.GOROOT}\n${download} Go from https://go.dev/dl.`,
+        `  ${settings.GOROOT}\nInstall Go from https://go.dev/dl.`,
       3,
     )
-  }
   // Each build has its own output, because a canceled one may finish last. Go skips linking if that file is up to date.
   await mkdir(path.dirname(output), { recursive: true })
   const scratch = await mkdtemp(`${output}-`)
   const built = path.join(scratch, 'main.wasm')
   try {
     if (existsSync(output)) await copyFile(output, built)
-    const flags = await writeGoOverlay(scratch, { ...settings, minorVersion })
+    const flags = await writeGoOverlay(scratch, settings)
     await go(['build', '-o', built, ...flags, target], cwd, env)
     const wasm = await readFile(built)
     await rename(built, output)
@@ -139,6 +113,7 @@ export async function buildNative(
   const needsCgo = detectsRaces && process.platform !== 'darwin'
   const env = { GOTMPDIR: path.dirname(program), ...(needsCgo && { CGO_ENABLED: '1' }) }
   try {
+    await readGoSettings(path.dirname(file))
     const args = ['build', ...flags, '-o', program, await findBuildTarget(file)]
     await go(args, path.dirname(file), env, { onExit })
     return undefined
@@ -169,7 +144,7 @@ async function toBuildError(error: unknown, file: string): Promise<BuildError> {
   if (code === notOnPath)
     throw new UserError(
       'no-go',
-      `Can't build ${path.basename(file)}: \`go\` isn't on your PATH. Install it from https://go.dev/dl.`,
+      `Can't build ${path.basename(file)}: \`go\` isn't on your PATH. ${goInstallAdvice}`,
       3,
     )
   if (syscall?.startsWith('spawn') && error instanceof Error)

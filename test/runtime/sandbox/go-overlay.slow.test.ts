@@ -5,11 +5,11 @@ import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import {
   compileWasm,
   hasGoToolchain,
-  selectWasmToolchain,
+  readGoSettings,
   toBundleResult,
 } from '../../../lib/runtime/build/go-build.ts'
 import { writeGoOverlay } from '../../../lib/runtime/build/go-overlay.ts'
-import { canReuseInstance, decodeGoProgram } from '../../../lib/runtime/program/go-code.ts'
+import { decodeGoProgram } from '../../../lib/runtime/program/go-code.ts'
 import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
@@ -22,9 +22,9 @@ const source = readFileSync(new URL('../../programs/stdio/overlay-cases.go', imp
 const folder = createTempDir({ 'main.go': source })
 
 async function build(changes: { GOVERSION?: string }) {
-  const { settings, env } = await selectWasmToolchain(folder)
+  const settings = await readGoSettings(folder)
   const output = path.join(folder, 'main.wasm')
-  const code = await compileWasm('main.go', folder, output, { ...settings, ...changes }, env)
+  const code = await compileWasm('main.go', folder, output, { ...settings, ...changes })
   return (toBundleResult(path.join(folder, 'main.go'), code, '') as { bundle: Bundle }).bundle
 }
 
@@ -63,18 +63,12 @@ describe.skipIf(!(await hasGoToolchain()))(
       expect([patched, unpatched].map(isPatched)).toEqual([true, false])
     })
 
-    it('leave instances reusable, from Go 1.24 on', async () => {
-      const { GOVERSION } = (await selectWasmToolchain(folder)).settings
-      expect(canReuseInstance(decodeGoProgram(patched.code).wasm)).toBe(!/^go1\.2[123]\b/.test(GOVERSION))
-    })
-
     it('are left out for a downloaded toolchain, or if the source differs', async () => {
-      const { settings } = await selectWasmToolchain(folder)
-      const toolchain = { ...settings, minorVersion: 21 }
+      const toolchain = await readGoSettings(folder)
       const changed = createTempDir({ 'src/syscall/fs_js.go': '\npackage syscall\n' })
       expect(await writeGoOverlay(folder, toolchain)).toContain('-overlay')
       expect(
-        await writeGoOverlay(folder, { ...toolchain, GOMODCACHE: path.dirname(settings.GOROOT) }),
+        await writeGoOverlay(folder, { ...toolchain, GOMODCACHE: path.dirname(toolchain.GOROOT) }),
       ).toEqual([])
       expect(await writeGoOverlay(folder, { ...toolchain, GOROOT: changed })).toEqual([])
     })

@@ -1,48 +1,58 @@
-import { chmodSync, readFileSync } from 'node:fs'
+import { chmodSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { buildGo, parseGoErrors } from '../../../lib/runtime/build/go-build.ts'
+import { assertGoInstalled } from '../../../lib/course/workspace/go-module.ts'
+import { prepareGoToolchain } from '../../../lib/extras/classroom/isolation/go-toolchain.ts'
+import { buildGo, buildNative, parseGoErrors } from '../../../lib/runtime/build/go-build.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
-/** Builds with a fake toolchain. Unless GOTOOLCHAIN is local, it switches to `downloaded`, which has no wasm_exec.js. */
-async function buildWith(version: string, downloaded = '') {
+/** Puts a fake toolchain on the PATH, and returns its program. The file `builds` gets the version at each build. */
+function installFakeGo(version: string): string {
   const folder = createTempDir({
     'main.go': '',
     builds: '',
     'lib/wasm/wasm_exec.js': '',
-    'gossip-workbench/keep': '',
     go: `#!/bin/sh
-root=$PWD version=${version}
-if [ -n '${downloaded}' ] && [ "$GOTOOLCHAIN" != local ]; then root=$PWD/downloaded version=${downloaded}; fi
 case "$1 $2" in
-  'env -json') echo '{ "GOROOT": "'$root'", "GOCACHE": "'$PWD'", "GOMODCACHE": "/modules", "GOVERSION": "'$version'" }' ;;
-  'build -o') printf $version >> builds; : > "$3" ;;
+  'version ') echo 'go version ${version} linux/amd64' ;;
+  'env -json') echo '{ "GOROOT": "'$PWD'", "GOCACHE": "'$PWD'", "GOMODCACHE": "/modules", "GOVERSION": "${version}" }' ;;
+  'build -o') printf '${version}' >> builds; : > "$3" ;;
 esac`,
   })
   chmodSync(path.join(folder, 'go'), 0o755)
   vi.stubEnv('PATH', folder)
-  vi.stubEnv('GOTOOLCHAIN', 'auto')
-  const { kind } = await buildGo(path.join(folder, 'main.go')).catch(({ code }) => ({ kind: code }))
-  return [kind, readFileSync(path.join(folder, 'builds'), 'utf8').trim()]
+  return path.join(folder, 'main.go')
 }
 
 describe.skipIf(process.platform === 'win32')('a Go build', () => {
-  it('runs with the oldest supported version', async () => {
-    expect(await buildWith('go1.21.0')).toEqual(['built', 'go1.21.0'])
+  it.each(['go1.27.0', 'go1.28rc1', 'go1.100.0'])('runs with %s', async (version) => {
+    const file = installFakeGo(version)
+    expect(await buildGo(file)).toMatchObject({ kind: 'built' })
+    expect(readFileSync(path.join(file, '../builds'), 'utf8')).toBe(version)
+    expect(assertGoInstalled).not.toThrow()
   })
 
-  it("isn't attempted with a version that the simulator doesn't support", async () => {
-    expect(await buildWith('go1.20.14')).toEqual(['old-go', ''])
+  it.each<[string, (file: string) => Promise<unknown>]>([
+    ['for the simulator', buildGo],
+    ['for --race', (file) => buildNative(file, `${file}.exe`, { detectsRaces: true, onExit() {} })],
+    ['for a class', (file) => prepareGoToolchain(path.dirname(file), { kind: 'processes', reason: '' })],
+    ['for a workspace', async () => assertGoInstalled()],
+  ])("%s isn't attempted with an older Go", async (_, build) => {
+    const file = installFakeGo('go1.26.8')
+    await expect(build(file)).rejects.toMatchObject({
+      code: 'old-go',
+      message: 'Go 1.26 is too old for the workbench. Install Go 1.27 or later from https://go.dev/dl.',
+      exitCode: 3,
+    })
+    expect(readFileSync(path.join(file, '../builds'), 'utf8')).toBe('')
   })
 
-  it('uses a newer installed version if the downloaded one has no wasm_exec.js', async () => {
-    expect(await buildWith('go1.21.13', 'go1.21.9')).toEqual(['built', 'go1.21.13'])
-  })
-
-  it('reports a missing wasm_exec.js if the installed version may be too old for go.mod', async () => {
-    expect(await buildWith('go1.22.0', 'go1.23.0')).toEqual(['no-wasm-exec', ''])
+  it('reports a toolchain that lacks wasm_exec.js', async () => {
+    const file = installFakeGo('go1.27.0')
+    rmSync(path.join(file, '../lib'), { recursive: true })
+    await expect(buildGo(file)).rejects.toMatchObject({ code: 'no-wasm-exec', exitCode: 3 })
   })
 
   it("tells a Go that can't start from a missing one", async () => {

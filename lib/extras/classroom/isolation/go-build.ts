@@ -38,7 +38,7 @@ const machineFailure = /: (permission denied|read-only file system|signal: kille
 const missingFileMessages = [
   /no required module provides/,
   /missing go\.sum entry/,
-  /package \S+ is not in (std|GOROOT)/,
+  /package \S+ is not in std/,
   /replacement directory \S+ does not exist/,
   /no matching files found/,
 ].map(({ source }) => source)
@@ -78,7 +78,7 @@ async function buildIn(
   root: string,
   onRead: (file: string) => void,
 ): Promise<GoBuildResult> {
-  const settings = await readGoSettings(scratch, {})
+  const settings = await readGoSettings(scratch)
   const output = path.join(scratch, 'program.wasm')
   const { copy, folder, targets } = await prepareModule(scratch, file, root, settings.GOVERSION)
   let errors = ''
@@ -87,7 +87,7 @@ async function buildIn(
       await checkReplacements(findModuleRoot(folder), copy)
       const packages = await listPackages(target, folder)
       checkPackages(packages)
-      const code = await compileWasm(target, folder, output, settings, {})
+      const code = await compileWasm(target, folder, output, settings)
       for (const source of listSources(packages, copy)) onRead(path.join(root, source))
       return toBundleResult(file, code, path.normalize(virtualRoot))
     } catch (error) {

@@ -1,6 +1,6 @@
 import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { compileWasm, selectWasmToolchain, wasmTarget } from '../../../runtime/build/go-build.ts'
+import { compileWasm, readGoSettings, wasmTarget } from '../../../runtime/build/go-build.ts'
 import type { Isolation, Mounts } from './bubblewrap.ts'
 import { PublicModules } from './public-modules.ts'
 
@@ -8,7 +8,7 @@ import { PublicModules } from './public-modules.ts'
 export type GoToolchain = { env: Record<string, string>; mounts: Mounts; modules: PublicModules }
 
 /** What a build needs from GOROOT. If Go is installed in ~/go, the rest includes the teacher's module cache. */
-const toolchainParts = ['VERSION', 'go.env', 'bin/go', 'lib', 'misc', 'pkg/include', 'pkg/tool', 'src']
+const toolchainParts = ['VERSION', 'go.env', 'bin/go', 'lib', 'pkg/include', 'pkg/tool', 'src']
 
 /** The packages that most nodes import. A build that needs others compiles them itself. */
 const commonPackages = 'bufio context encoding/json fmt log math/rand os sort strings sync time'.split(' ')
@@ -19,7 +19,7 @@ const commonPackages = 'bufio context encoding/json fmt log math/rand os sort st
  */
 export async function prepareGoToolchain(tempFolder: string, isolation: Isolation): Promise<GoToolchain> {
   const folder = mkdtempSync(path.join(tempFolder, 'go-'))
-  const { settings } = await selectWasmToolchain(folder)
+  const settings = await readGoSettings(folder)
   const { GOROOT } = settings
   const modules = new PublicModules(settings, tempFolder)
   // Without bubblewrap, builds add learners' code to their cache, so an isolated submission must not see that one.
