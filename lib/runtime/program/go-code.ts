@@ -19,14 +19,6 @@ export function decodeGoProgram(code: string): { wasm: Buffer; script: string } 
   }
 }
 
-/**
- * Whether an instance can run the program again. Before Go 1.24, the runtime doesn't ask how much memory it has. Each run
- * would grow the memory further, and get different addresses.
- */
-export function canReuseInstance(wasm: Buffer): boolean {
-  return wasm.includes('runtime.currentMemory')
-}
-
 /** The program's own functions in a stack trace from V8, innermost first. Go's linker writes punctuation as underscores. */
 export function listGoFunctions(stack: string, code: string): string[] {
   const [, module = 'main'] = /\nmod\t(\S+)\t/.exec(decodeGoProgram(code).wasm.toString('latin1')) ?? []

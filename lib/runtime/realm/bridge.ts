@@ -94,7 +94,6 @@ export type StdioShim =
       kind: 'go'
       run(program: ProgramFactory, port: NodePort, runtime: NodeRuntime, context: GoContext): MessageReceiver
       module: object
-      reusesInstances: boolean
     }
 
 /** The exports of node-js/main.ts. */

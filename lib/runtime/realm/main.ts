@@ -77,11 +77,11 @@ export function boot(bridge: HostBridge): RealmInstance {
     if (shim.kind === 'node-js')
       return incarnation.installShim(shim.create).run(program, port, runtime, processInfo)
     // `shim` is a host object, so it mustn't become `this`.
-    const { run, module, reusesInstances } = shim
+    const { run, module } = shim
     const { watchesLogs, watchLog } = incarnation.shimHost
     const decodeUtf8 = (bytes: Uint8Array) => callHost(() => bridge.decodeUtf8(bytes))
     const context = {
-      wasm: createWasmContext(module, reusesInstances),
+      wasm: createWasmContext(module),
       processInfo,
       decodeUtf8,
       watchesLogs,
@@ -228,14 +228,14 @@ function createClock(bridge: HostBridge) {
 const machines = new WeakMap<object, object[]>()
 const releaseCallbacks: (() => void)[] = []
 
-function createWasmContext(module: object, reusesInstances: boolean): WasmContext {
+function createWasmContext(module: object): WasmContext {
   const idle = machines.getOrInsert(module, [])
   return {
     WebAssembly,
     module,
     acquireMachine(create) {
       const machine = idle.pop() ?? create()
-      if (reusesInstances) releaseCallbacks.push(() => idle.push(machine))
+      releaseCallbacks.push(() => idle.push(machine))
       return machine
     },
   }

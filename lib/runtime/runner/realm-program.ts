@@ -17,7 +17,7 @@ import { defaultJsonFactory } from '../../simulator/protocol/json-copy.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { hasRealmMark } from '../program/global-state.ts'
-import { canReuseInstance, decodeGoProgram, isGoProgram } from '../program/go-code.ts'
+import { decodeGoProgram, isGoProgram } from '../program/go-code.ts'
 import { compileScript, isStdioProgram, type ScriptOptions } from '../program/script.ts'
 import { programScriptName, realmScriptName } from '../program/script-names.ts'
 import type { Environment, HostBridge, ProgramFactory as Script, StdioShim } from '../realm/bridge.ts'
@@ -61,7 +61,7 @@ export class RealmProgram implements NodeProgram {
   readonly usesStdio: boolean
   readonly #script: vm.Script
   /** Go programs only. */
-  readonly #wasm: { module: object; reusesInstances: boolean } | undefined
+  readonly #wasmModule: object | undefined
   readonly #env: Environment
   readonly #pool: RealmPool
   readonly #inUse: { node: string; realm: PooledRealm }[] = []
@@ -90,7 +90,7 @@ export class RealmProgram implements NodeProgram {
     this.#isInstrumented = scriptOptions.isInstrumented === true
     this.#script = compileScript(code, scriptOptions)
     const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
-    this.#wasm = wasm && { module: compileWasmModule(wasm), reusesInstances: canReuseInstance(wasm) }
+    this.#wasmModule = wasm && compileWasmModule(wasm)
     this.usesStdio = isStdioProgram(code)
     this.#env = wasm ? selectGoEnvironment(wasm, env) : env
     this.#pool = pool
@@ -126,7 +126,7 @@ export class RealmProgram implements NodeProgram {
   }
 
   get isGo(): boolean {
-    return this.#wasm !== undefined
+    return this.#wasmModule !== undefined
   }
 
   get isShared(): boolean {
@@ -194,7 +194,7 @@ export class RealmProgram implements NodeProgram {
         this.#codeRecorder?.recordTimer({ kind: 'fired', id })
         instance.fireTimer(id)
       },
-      findDueTimer: this.#wasm && instance.findDueTimer,
+      findDueTimer: this.#wasmModule && instance.findDueTimer,
       query: instance.query,
       captureStack: instance.captureStack,
       drainMicrotasks: () => {
@@ -227,7 +227,8 @@ export class RealmProgram implements NodeProgram {
     // Frozen, because a stack trace's call sites can reveal a factory, and all the realm's nodes share it.
     const load = <Loaded>(script: vm.Script) => Object.freeze(script.runInContext(realm.context)) as Loaded
     const factories: Factories = { program: load(this.#script), shim: undefined }
-    if (this.#wasm) factories.shim = { kind: 'go', run: load(getShimScript('go')), ...this.#wasm }
+    if (this.#wasmModule)
+      factories.shim = { kind: 'go', run: load(getShimScript('go')), module: this.#wasmModule }
     else if (this.usesStdio) factories.shim = { kind: 'node-js', create: load(getShimScript('node-js')) }
     this.#factories.set(realm, factories)
     return factories
