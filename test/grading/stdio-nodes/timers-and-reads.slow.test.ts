@@ -27,8 +27,7 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     let source = readProgram('stdio/timer-styles.go')
     for (const [name, value] of Object.entries(constants))
       source = source.replace(new RegExp(`\t${name} += .*`), `\t${name} = ${value}`)
-    // Go 1.21 keeps an unused `time.After` until it fires.
-    harness.write('go.mod', 'module node\n\ngo 1.21\n')
+    harness.write('go.mod', 'module node\n\ngo 1.27\n')
     return gradeOn(task, scenario, source, 'main.go')
   }
   const gradeFlood = (constants: Record<string, string>) =>
@@ -65,8 +64,13 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     expect(await gradeGo('1.5', 'one-way', constants)).toEqual(expected)
   })
 
+  it('passes if our reads only delay its gossip', async () => {
+    expect(await gradeSet({ timer: '"After"', interval: '300 * time.Millisecond' })).toEqual(passed)
+  })
+
   it('has no verdict if our reads postpone its gossip', async () => {
-    expect(await gradeSet({ timer: '"After"', interval: '300 * time.Millisecond' })).toEqual(disturbed)
+    const constants = { timer: '"After beside a ticker"', interval: '300 * time.Millisecond' }
+    expect(await gradeSet(constants)).toEqual(disturbed)
   })
 
   it("has no verdict if it compares our read's wall clock with its own", async () => {

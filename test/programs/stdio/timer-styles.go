@@ -151,7 +151,13 @@ func main() {
 			time.AfterFunc(interval, tick)
 		}
 		time.AfterFunc(interval, tick)
-	case "deadline", "uncanceled deadline":
+	case "After beside a ticker":
+		// The grader reads the node after each tick, and each read restarts the time.After below.
+		go func() {
+			for range time.Tick(interval / 3) {
+			}
+		}()
+	case "deadline":
 		rounds = time.Tick(300 * time.Millisecond)
 		// Among this many timers, Go doesn't remove a canceled one at once.
 		for i := 0; i < 8; i++ {
@@ -160,7 +166,7 @@ func main() {
 	}
 
 	for {
-		if timer == "After" {
+		if timer == "After" || timer == "After beside a ticker" {
 			rounds = time.After(interval)
 		}
 		select {
@@ -170,8 +176,6 @@ func main() {
 			cancel := func() {}
 			if timer == "deadline" {
 				_, cancel = context.WithTimeout(context.Background(), interval)
-			} else if timer == "uncanceled deadline" {
-				time.After(interval)
 			}
 			handle(m)
 			cancel()
