@@ -76,7 +76,7 @@ const thousandsSeparator = /(?<=\d),(?=\d{3}(,\d{3})*[ .])/g
 const commaPlaceholder = '\uE002'
 
 function wrapLines(text: string, width: number, hard: boolean): string[] {
-  // Fast path: wrap-ansi takes about 1 ms per line.
+  // Fast path: wrap-ansi measures each word, which is several times slower.
   if (!text.includes('\n') && measureWidth(text) <= width) return [text.trim()]
   return wrapAnsi(text, Math.max(1, width), { hard })
     .split('\n')
