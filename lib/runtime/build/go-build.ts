@@ -54,7 +54,12 @@ type GoSettings = Record<'GOROOT' | 'GOCACHE' | 'GOMODCACHE' | 'GOPROXY' | 'GOVE
 /** Describes the toolchain that Go selects in `cwd`. Throws a UserError if it's too old. */
 export async function readGoSettings(cwd: string, env: object = {}): Promise<GoSettings> {
   const names = ['GOROOT', 'GOCACHE', 'GOMODCACHE', 'GOPROXY', 'GOVERSION']
-  const settings: GoSettings = JSON.parse(await go(['env', '-json', ...names], cwd, env))
+  const json = await go(['env', '-json', ...names], cwd, env).catch(async (error) => {
+    // An older Go fails here if it can't download the version that go.mod names.
+    assertGoVersion(await go(['version'], tmpdir(), { GOTOOLCHAIN: 'local' }))
+    throw error
+  })
+  const settings: GoSettings = JSON.parse(json)
   assertGoVersion(settings.GOVERSION)
   return settings
 }

@@ -9,7 +9,7 @@ import { createTempDir } from '../../cli/workbench.ts'
 afterEach(() => vi.unstubAllEnvs())
 
 /** Puts a fake toolchain on the PATH, and returns its program. The file `builds` gets the version at each build. */
-function installFakeGo(version: string): string {
+function installFakeGo(version: string, { failsToSwitch = false } = {}): string {
   const folder = createTempDir({
     'main.go': '',
     builds: '',
@@ -17,7 +17,7 @@ function installFakeGo(version: string): string {
     go: `#!/bin/sh
 case "$1 $2" in
   'version ') echo 'go version ${version} linux/amd64' ;;
-  'env -json') echo '{ "GOROOT": "'$PWD'", "GOCACHE": "'$PWD'", "GOMODCACHE": "/modules", "GOVERSION": "${version}" }' ;;
+  'env -json') ${failsToSwitch} && exit 1; echo '{ "GOROOT": "'$PWD'", "GOCACHE": "'$PWD'", "GOMODCACHE": "/modules", "GOVERSION": "${version}" }' ;;
   'build -o') printf '${version}' >> builds; : > "$3" ;;
 esac`,
   })
@@ -47,6 +47,11 @@ describe.skipIf(process.platform === 'win32')('a Go build', () => {
       exitCode: 3,
     })
     expect(readFileSync(path.join(file, '../builds'), 'utf8')).toBe('')
+  })
+
+  it("doesn't blame the program if an older Go can't download the version in go.mod", async () => {
+    const file = installFakeGo('go1.26.8', { failsToSwitch: true })
+    await expect(buildGo(file)).rejects.toMatchObject({ code: 'old-go', exitCode: 3 })
   })
 
   it('reports a toolchain that lacks wasm_exec.js', async () => {
