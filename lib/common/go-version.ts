@@ -2,8 +2,8 @@ import { UserError } from './user-error.ts'
 
 const minMinorVersion = 27
 
-/** How to get a Go that the workbench supports. */
-export const goInstallAdvice = `Install Go 1.${minMinorVersion} or later from https://go.dev/dl.`
+export const supportedGo = `Go 1.${minMinorVersion} or later`
+export const goInstallAdvice = `Install ${supportedGo} from https://go.dev/dl.`
 
 /** Returns 27 for "go1.27.5", which may be part of a longer string, and NaN if there is no such version. */
 export function parseGoMinorVersion(version: string): number {

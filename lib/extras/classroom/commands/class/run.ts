@@ -2,6 +2,7 @@ import { join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import type { CliContext } from '../../../../cli/process/context.ts'
 import { formatList } from '../../../../common/format.ts'
+import { supportedGo } from '../../../../common/go-version.ts'
 import { UserError } from '../../../../common/user-error.ts'
 import { loadTrack } from '../../../../course/track/load.ts'
 import { requireTask } from '../../../../course/track/resolve-task.ts'
@@ -92,7 +93,7 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   if (goCount > 0)
     context.notify(
       `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, ` +
-        'because the grading machine lacks a working Go (https://go.dev/dl) or a module. ' +
+        `because the grading machine lacks either a module or a working ${supportedGo} (https://go.dev/dl). ` +
         'The report says which. Install it and grade again.',
     )
   for (const name of listPhantoms(manifest.entries))
