@@ -19,7 +19,7 @@ import {
 import { buildTestingDeclarations } from './testing-declarations.mjs'
 
 const { values } = parseArgs({ options: { release: { type: 'boolean' }, 'if-stale': { type: 'boolean' } } })
-// npm 10 runs "prepare" before every `npx workbench`.
+// npx runs "prepare" when it links a clone into its cache, before the first `npx workbench`.
 const isStartedByNpx = values.release && process.env.npm_command === 'exec'
 if ((values['if-stale'] || isStartedByNpx) && isDistCurrent(root)) process.exit()
 
