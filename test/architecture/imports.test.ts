@@ -84,11 +84,11 @@ it('no folder imports from a higher layer', () => {
   expect(withinLib.filter(({ from, to }) => rank(to) < rank(from))).toEqual([])
 })
 
-it('only the registration file imports an extra, in the core and in its tests', () => {
+it('only the registration file and one build script import an extra, in the core and in its tests', () => {
   const importers = [...allImports, ...readImports('test')]
     .filter(({ from, to }) => isExtra(to) && !isExtra(from))
     .map(({ from }) => from)
-  expect(new Set(importers)).toEqual(new Set([registrationFile]))
+  expect(new Set(importers)).toEqual(new Set([registrationFile, 'bin/build/extras.mjs']))
 })
 
 it('only one build script names the extras', () => {
