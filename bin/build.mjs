@@ -2,9 +2,6 @@
 // @ts-check
 // Builds dist/, or says what the build lacks. This file must run without node_modules, and on Node.js 12.
 
-// npm 10 runs "prepare" despite `npm pack --ignore-scripts`, which would replace dist/ under the running tests.
-if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') process.exit()
-
 // npx may run "prepare" before `npx workbench`, and hides its errors. The command itself then says what's wrong.
 if (process.env.npm_command === 'exec' && process.env.npm_lifecycle_event === 'prepare')
   process.on('exit', () => process.exit(0))
