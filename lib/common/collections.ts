@@ -3,11 +3,9 @@ import { mean } from 'es-toolkit/math'
 
 export { mean, meanBy, sum } from 'es-toolkit/math'
 
-/** Typed to say that a group is never empty. */
-export const groupBy = Map.groupBy as <Item, Key>(
-  items: Iterable<Item>,
-  getKey: (item: Item) => Key,
-) => Map<Key, [Item, ...Item[]]>
+/** `Map.groupBy`, typed to say that a group is never empty. */
+export const groupBy = <Item, Key>(items: Iterable<Item>, getKey: (item: Item) => Key) =>
+  Map.groupBy(items, (item) => getKey(item)) as Map<Key, [Item, ...Item[]]>
 
 /** `[a, b, c]` gives `[[a, b], [b, c]]`. */
 export function pairwise<Item>(items: readonly Item[]): [Item, Item][] {

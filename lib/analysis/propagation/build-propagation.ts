@@ -17,9 +17,7 @@ export function foldPropagation({ index }: IndexedTrace): TraceFold<Propagation>
   }
   const health: Propagation['health'] = new Map()
   const track = ({ value, record }: ValueRef): PropagatedValue => {
-    const entry = tracked.get(value) ?? { value, record, presence: new Map() }
-    tracked.set(value, entry)
-    return entry
+    return tracked.getOrInsertComputed(value, () => ({ value, record, presence: new Map() }))
   }
   const recordHealth = (node: string, at: number, state: NodeHealth) => {
     health.set(node, [...(health.get(node) ?? []), { at, state }])

@@ -38,8 +38,9 @@ export const getRun = memoizePerRun(({ trace, index }: NetworkView) => new Run(t
 const updatesByRun = new WeakMap<NetworkView, ReturnType<typeof findSetUpdates>>()
 
 function listElements({ network, at }: Moment, workload: SetWorkload): Element[] {
-  const updatesByValue = updatesByRun.get(network) ?? findSetUpdates(getRun(network), workload)
-  updatesByRun.set(network, updatesByValue)
+  const updatesByValue = updatesByRun.getOrInsertComputed(network, () =>
+    findSetUpdates(getRun(network), workload),
+  )
   const getDeadline = createDeadline(network, at)
   return network.propagation.values.map((value) => {
     const all = updatesByValue.get(value.value) ?? []

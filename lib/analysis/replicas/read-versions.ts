@@ -27,8 +27,7 @@ const indexVersions = memoizeFold(() => {
     if (event.kind !== 'learn' && event.kind !== 'restamp') return
     const { node, at, value: entry } = event
     const key = String(event.record?.key)
-    const ofKey = byKey.get(key) ?? new Map<string, SeenVersion>()
-    byKey.set(key, ofKey)
+    const ofKey = byKey.getOrInsertComputed(key, () => new Map<string, SeenVersion>())
     const ids: string[] = []
     for (const version of event.siblingVersions ?? [event.version]) {
       const id = `${entry} ${typeof version === 'object' ? formatVector(version) : version}`

@@ -50,8 +50,7 @@ export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | 
   if (run.trace.messageLoop?.length && mistake.slug !== noDedup.slug) return undefined
   if (mistake.reasons?.includes(finding?.reason ?? kind) === false) return undefined
   return tryOr(undefined, () => {
-    const isRelevant = relevanceTests.get(failure) ?? createRelevanceTest(run, finding)
-    relevanceTests.set(failure, isRelevant)
+    const isRelevant = relevanceTests.getOrInsertComputed(failure, () => createRelevanceTest(run, finding))
     for (const evidence of mistake.evidence(run, finding))
       if (isRelevant(evidence))
         // A shrunk run can refute a mistake that the original runs didn't.

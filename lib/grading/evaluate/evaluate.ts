@@ -206,9 +206,7 @@ export function buildFailedResult(
 const detailsCache = new WeakMap<Violation, ReturnType<typeof describeViolation>>()
 
 function getDetails(check: Check, run: Run, finding: Violation) {
-  const details = detailsCache.get(finding) ?? describeViolation(check, run, finding)
-  detailsCache.set(finding, details)
-  return details
+  return detailsCache.getOrInsertComputed(finding, () => describeViolation(check, run, finding))
 }
 
 /**

@@ -181,8 +181,7 @@ function listCandidates({ run, finding }: FailingRun, isEligible = (_: SentMessa
       body.type,
       Object.entries(body).filter(([field]) => !isHeader(field)),
     ])
-    const group = groups.get(key) ?? { label, copies: [] }
-    groups.set(key, group)
+    const group = groups.getOrInsertComputed(key, () => ({ label, copies: [] }))
     group.copies.push(message)
   }
   return [...groups.values()]

@@ -30,8 +30,7 @@ export class ReplicaHistory {
 
   /** The node's values at the given event, or by default at the end, in the order in which it stored them. */
   valuesAt(node: string, { id } = { id: Infinity }): Value[] {
-    const spans = this.#spansByNode.get(node) ?? this.listSpans([node])
-    this.#spansByNode.set(node, spans)
+    const spans = this.#spansByNode.getOrInsertComputed(node, () => this.listSpans([node]))
     return spans.filter((span) => isOpenAfter(span, id)).map(({ startEvent }) => startEvent.value)
   }
 

@@ -37,8 +37,7 @@ const drawnValues = new WeakMap<Rng, Set<number>>()
  * to be confused with a counter in a message. A large workload has larger counters, so it gets five digits instead of four.
  */
 export function randomDistinctValues(rng: Rng, count: number): number[] {
-  const drawn = drawnValues.get(rng) ?? new Set()
-  drawnValues.set(rng, drawn)
+  const drawn = drawnValues.getOrInsertComputed(rng, () => new Set())
   const earlierCount = drawn.size
   const min = earlierCount + count <= 50 ? 1000 : 10_000
   while (drawn.size < earlierCount + count) drawn.add(randInt(rng, min, 10 * min - 1))

@@ -24,9 +24,7 @@ export class SourceReader {
   readonly #facts = new Map<string, SourceFacts>()
 
   inspect({ file }: { file: string }): SourceFacts {
-    const facts = this.#facts.get(file) ?? this.#read(file)
-    this.#facts.set(file, facts)
-    return facts
+    return this.#facts.getOrInsertComputed(file, () => this.#read(file))
   }
 
   #read(file: string): SourceFacts {

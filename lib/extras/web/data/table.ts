@@ -102,8 +102,6 @@ function createPool<Item>(items: Item[]): (item: Item) => number {
   const indexes = new Map<string, number>()
   return (item) => {
     const key = JSON.stringify(item)
-    const index = indexes.get(key) ?? items.push(item) - 1
-    indexes.set(key, index)
-    return index
+    return indexes.getOrInsertComputed(key, () => items.push(item) - 1)
   }
 }

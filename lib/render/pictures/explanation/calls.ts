@@ -68,8 +68,9 @@ const tokensByFunction = new WeakMap<ExcerptFunction, SyntaxToken[][]>()
 
 /** A function's lines with their syntax. `omission` counts the lines left out above one, and `dedent` is in columns. */
 export function layOutFunction(code: ExcerptFunction, keyLine: number, maxLines = Infinity) {
-  const tokens = tokensByFunction.get(code) ?? listSyntaxTokens(code.lines.map(({ text }) => text))
-  tokensByFunction.set(code, tokens)
+  const tokens = tokensByFunction.getOrInsertComputed(code, () =>
+    listSyntaxTokens(code.lines.map(({ text }) => text)),
+  )
   const highlighted = code.lines.map(({ skipped, ...line }, index) => ({
     ...line,
     tokens: dim(tokens[index] ?? [], skipped),

@@ -168,8 +168,6 @@ class ElementModel {
   }
 
   #getKnowledge(node: string): Knowledge {
-    const knowledge = this.#knowledge.get(node) ?? { observed: new Set(), canceled: new Set() }
-    this.#knowledge.set(node, knowledge)
-    return knowledge
+    return this.#knowledge.getOrInsertComputed(node, () => ({ observed: new Set(), canceled: new Set() }))
   }
 }
