@@ -68,7 +68,7 @@ const namedKeys: [KeyName, RegExp][] = [
   ['enter', /^(\x1b?[\r\n]|\x1b\[13(;\d+)?u)$/],
   ['esc', /^\x1b(\[27(;\d+)?u)?$/],
   ['space', /^( |\x1b\[32(;[12])?u)$/],
-  // Text fields have no cursor, so Delete works like Backspace.
+  // Delete works like Backspace.
   ['backspace', /^(\x1b?[\x08\x7f]|\x1b\[(127(;\d+)?u|3(;\d+)?~|3[$^]))$/],
   ['ctrl-c', /^(\x1b?\x03|\x1b\[99;5u)$/],
   ['ctrl-u', /^(\x1b?\x15|\x1b\[117;5u)$/],
