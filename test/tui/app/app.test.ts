@@ -6,7 +6,9 @@ import { renderApp } from '../render.tsx'
 
 const anyKey = fc.constantFrom('enter', 'esc', 'tab', 'down', 'right', 'end', ...'ghs/?:')
 
-const keySequences = await fc.sample(fc.array(anyKey, { minLength: 25, maxLength: 25 }), sizes.length)
+const keySequences = await fc.sample(fc.array(anyKey, { minLength: 25, maxLength: 25 }), {
+  numRuns: sizes.length,
+})
 
 it.each(sizes)('stays within $columns × $rows after random keys', async (size) => {
   const { press } = await renderApp({}, size)

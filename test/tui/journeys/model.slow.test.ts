@@ -467,5 +467,5 @@ it('has no dead key, no dead end and no lost progress, after any journey', {
   timeout: numRuns * 3000,
 }, async () => {
   const property = fc.property(fc.commands(commands, { maxCommands: 60, size: 'max' }), runJourney)
-  await fc.assert(property, { numRuns, includeErrorInReport: true })
+  await fc.assert(property, { numRuns, plugins: [fc.defaultReporter({ includeErrorInReport: true })] })
 })

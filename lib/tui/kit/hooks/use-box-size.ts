@@ -16,7 +16,7 @@ const redrawMs = 8
 export function useBoxSize(): [RefObject<DOMElement | null>, BoxSize] {
   const ref = useRef<DOMElement>(null)
   const [size, setSize] = useState({ width: 0, height: 0 })
-  const { stdout } = useStdout()
+  const stdout = useStdout().stdout as NodeJS.WriteStream
   // Ink draws a new box once before it's measured. Holding that frame back until the next one avoids a flicker.
   useInsertionEffect(() => {
     if (!stdout.isTTY) return
