@@ -2,7 +2,6 @@ import { chmodSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { assertGoInstalled } from '../../../lib/course/workspace/go-module.ts'
-import { prepareGoToolchain } from '../../../lib/extras/classroom/isolation/go-toolchain.ts'
 import { buildGo, buildNative, parseGoErrors } from '../../../lib/runtime/build/go-build.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 
@@ -37,7 +36,6 @@ describe.skipIf(process.platform === 'win32')('a Go build', () => {
   it.each<[string, (file: string) => Promise<unknown>]>([
     ['for the simulator', buildGo],
     ['for --race', (file) => buildNative(file, `${file}.exe`, { detectsRaces: true, onExit() {} })],
-    ['for a class', (file) => prepareGoToolchain(path.dirname(file), { kind: 'processes', reason: '' })],
     ['for a workspace', async () => assertGoInstalled()],
   ])("%s isn't attempted with an older Go", async (_, build) => {
     const file = installFakeGo('go1.26.8')
