@@ -35,9 +35,6 @@ export function explainUnsupportedEnd(
 function findMissingFeature(error: string): string | undefined {
   if (error.startsWith('EvalError: Code generation')) return 'code generation (`eval` or `new Function`)'
   if (/^TypeError: .*\.toTemporalInstant is not a function/.test(error)) return 'Temporal'
-  // TypeScript declares these methods, but Node.js 26 lacks them.
-  const [, method] = /^TypeError: (Iterator\.zip\w*|Math\.sumPrecise) is not a function/.exec(error) ?? []
-  if (method !== undefined) return method
   const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
   if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
   const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []

@@ -98,15 +98,9 @@ describe('newer built-ins', () => {
   })
 
   it.each([
-    ...[
-      'Temporal.Now',
-      'new Date().toTemporalInstant()',
-      'new WeakRef({})',
-      'new Intl.DateTimeFormat()',
-      'Math.sumPrecise([])',
-      'Iterator.zip([])',
-      'for (const _ of Iterator.zipKeyed({}));',
-    ].map(toProgram),
+    ...['Temporal.Now', 'new Date().toTemporalInstant()', 'new WeakRef({})', 'new Intl.DateTimeFormat()'].map(
+      toProgram,
+    ),
     toStdioProgram('try { Temporal.Now.instant() } catch {}'),
   ])('are unsupported in %j', async (program) => {
     const [trace] = await harness.run(program, plan)
