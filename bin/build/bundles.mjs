@@ -58,7 +58,8 @@ export async function buildCommandLine({ sourcemap = false } = {}) {
       { in: 'lib/cli/main.ts', out: 'main' },
       ...extraEntryPoints,
       { in: 'lib/demos/fanout/worker.ts', out: 'fanout-worker' },
-      { in: 'lib/testing/main.ts', out: 'testing' },
+      { in: 'lib/testing/check-node.ts', out: 'check-node' },
+      { in: 'lib/testing/main.ts', out: 'testing-api' },
       ...(await findExerciseEntryPoints()),
     ],
   })

@@ -60,6 +60,7 @@ files.set(
   '// Everything this package exports is a type.\nexport {}\n',
 )
 files.set(path.join(dist, 'workbench.js'), "#!/usr/bin/env node\nimport '../bin/workbench.mjs'\n")
+files.set(path.join(dist, 'testing.js'), "import './check-node.js'\nexport * from './testing-api.js'\n")
 // With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
 files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
 files.set(path.join(dist, 'sandbox-packages.json'), packages)

@@ -92,7 +92,9 @@ it.each(['build', 'test', 'lint'])(
 it.each(['dist/workbench.js', 'dist/testing.js', 'bin/build.mjs'])(
   '%s rejects an old Node.js',
   async (file) => {
-    const pretend = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'25.9.0'})"
+    // An old Node.js also lacks built-ins that our modules use as they load.
+    const pretend =
+      "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'25.9.0'});delete globalThis.Iterator"
     const { code, stderr } = await runNode('--import', pretend, file)
     expect(code).not.toBe(0)
     expect(stderr).toContain(`needs Node ${engines.node.replace('>=', '')} `)
