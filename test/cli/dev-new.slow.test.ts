@@ -76,13 +76,9 @@ describe('a scaffolded task', () => {
   })
 
   it('passes the formatter and linter', () => {
-    const output = runNode(
-      resolvePackageBin('@biomejs/biome', 'biome'),
-      'check',
-      '--error-on-warnings',
-      ...taskFolders,
-    )
-    expect(output).toMatch(/^Checked \d+ files/)
+    const biome = resolvePackageBin('@biomejs/biome', 'biome')
+    const output = runNode(biome, 'check', '--error-on-warnings', '--reporter=junit', ...taskFolders)
+    expect(output).toContain('failures="0" errors="0"')
   })
 
   it('has a working stub, solution and mistake, but is reported as incomplete', async () => {
