@@ -47,7 +47,7 @@ it('blames neither shared memory nor the protocol for a read that returns a tomb
 })
 
 it("leaves out a writer that the node didn't store, and shows the code of a late failure", async () => {
-  const { explanation } = await gradeProgram('4.3-sender-as-writer', ['generated'], [1004])
+  const { explanation } = await gradeProgram('4.3-sender-as-writer', ['generated'], [1015])
   const blamed = explanation?.events.find(({ comparison }) => comparison)
   const has = blamed?.comparison?.rows.find(({ role }) => role === 'has')
   expect(has).toHaveProperty('ts')
