@@ -10,7 +10,7 @@ it('gives a blank instead of a 0 to a program that needs something that the sand
   const cwd = createTempDir({
     'in/ada/0.1.ts': echo('[...new Set([echo]).union(new Set())][0]'),
     'in/ben/0.1.ts': echo('Temporal.Now && echo'),
-    'in/cai/0.1.ts': echo('/(?i:a)/.test("A") && echo'),
+    'in/cai/0.1.ts': echo('eval("echo")'),
     'in/dev/0.1.ts': echo('new Set().unoin(echo)'),
   })
   await waitForExit(
