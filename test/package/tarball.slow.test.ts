@@ -138,14 +138,18 @@ describe('gossip-workbench/testing', () => {
   })
 
   it('passes the example only for a program that retries', async () => {
-    const { stdout } = await runTool(
+    const report = path.join(project, 'results.json')
+    await runTool(
       'vitest/vitest.mjs',
       'run',
       '--reporter=json',
+      `--outputFile=${report}`,
       '--no-isolate',
       '--maxWorkers=1',
-    ).catch((error: { stdout: string }) => error)
-    const files: { name: string; assertionResults: unknown[] }[] = JSON.parse(stdout).testResults
+    ).catch(() => {})
+    const files: { name: string; assertionResults: unknown[] }[] = JSON.parse(
+      readFileSync(report, 'utf8'),
+    ).testResults
     const findResults = (name: string) =>
       files.find((file) => file.name.includes(`/${name}/`))?.assertionResults
     expect(findResults('retries')).toMatchObject([{ status: 'passed' }])
