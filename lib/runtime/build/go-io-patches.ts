@@ -1,14 +1,6 @@
-// Reads of stdin and all writes call imports from ../go/machine.ts, instead of building JavaScript values and a callback.
+import type { GoPatch } from './go-patch.ts'
 
-/** A change to one file of Go's standard library. No edit adds a line, so stack traces keep their line numbers. */
-type GoPatch = {
-  /** Relative to GOROOT/src. */
-  file: string
-  /** `from` must occur exactly once. In `to`, `$&` stands for it. */
-  edits: { from: string; to: string }[]
-  /** Declarations to append. */
-  additions?: string
-}
+// Reads of stdin and all writes call imports from ../go/machine.ts, instead of building JavaScript values and a callback.
 
 /** Handlers outgrow a new goroutine's stack several times, and each time Go copies it. */
 const maxReusedStackBytes = 32_768

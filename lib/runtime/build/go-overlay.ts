@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { parseGoMinorVersion } from '../../common/go-version.ts'
 import { ioPatches } from './go-io-patches.ts'
+import { jsonPatches } from './go-json-patches.ts'
 
 /** The patches depend on Go's internals, so a newer Go builds without them until they've been tested with it. */
 const newestTestedMinorVersion = 27
@@ -18,7 +19,7 @@ export async function writeGoOverlay(folder: string, toolchain: Toolchain): Prom
   // Go refuses to replace files in the module cache, where it keeps the toolchains that it downloads.
   if (GOROOT.startsWith(path.join(GOMODCACHE, path.sep))) return []
   const replacements: Record<string, string> = {}
-  for (const { file, edits, additions = '' } of ioPatches) {
+  for (const { file, edits, additions = '' } of [...ioPatches, ...jsonPatches]) {
     const original = path.join(GOROOT, 'src', file)
     const source = await readFile(original, 'utf8').catch(() => '')
     if (edits.some(({ from }) => source.split(from).length !== 2)) return []

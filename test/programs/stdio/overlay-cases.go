@@ -3,13 +3,84 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"hash/fnv"
 	"log"
+	"math/rand"
 	"os"
+	"strings"
 	"sync"
+	"testing/iotest"
 	"time"
 )
+
+type id int
+
+func (id) MarshalJSON() ([]byte, error) { return []byte(`"id"`), nil }
+
+type hidden struct{ Other []any }
+
+type record struct {
+	hidden
+	A    []int
+	B    json.RawMessage
+	C    []int `json:",string"`
+	Last string
+}
+
+var documents = []string{
+	`[1,20,300,0,4]`, `[1,-2,3,-0,0,5]`, `[1,2.5,3e2,0.0,4]`, `[1, 2 ,3]`, `[]`, `[7]`, `[1,null,2,"3",[4,5],6]`,
+	`[999999999999999,9007199254740993,12345678901234567890,1]`, `[1,300,2]`, `[1,2,]`, `[1,02,3]`, `[1,2,"x",4]`, `{"other":[1,2,3]}`,
+	`{"a":[1,2,3],"b":{"x":[true,false,null,{}]},"other":[[1],{"y":"]"}],"c":[4,5],"last":"z"}`,
+	`{"b":["<&>","\"\u00e9","é` + "\u2028" + `"],"a":[1,2],"a":[3],"last":"z"}`, `"a"`, `-1.50`, `true`,
+	strings.Repeat("[", 40) + "1,2" + strings.Repeat("]", 40),
+}
+
+// Describes everything that encoding/json makes of a document.
+func describe(document []byte) (lines []string) {
+	add := func(values ...any) { lines = append(lines, fmt.Sprintf("%#v", values)) }
+	reused := []int{9, 9, 9, 9}
+	short := reused[:1]
+	var untyped any
+	var ints []int
+	for _, target := range []any{&untyped, &ints, &short, new([]int64), new([]float64), new([]uint8), new([2]int), new([]id), new(record)} {
+		err := json.Unmarshal(document, target)
+		encoded, _ := json.Marshal(target)
+		add(fmt.Sprint(err), string(encoded))
+		if mismatch, ok := err.(*json.UnmarshalTypeError); ok {
+			add(mismatch.Offset, mismatch.Field)
+		}
+	}
+	add(untyped, ints, cap(ints), reused)
+	decoder := json.NewDecoder(bytes.NewReader(document))
+	decoder.UseNumber()
+	add(fmt.Sprint(decoder.Decode(&untyped)), untyped)
+	var streamed []int
+	stream := json.NewDecoder(iotest.OneByteReader(bytes.NewReader(document)))
+	add(fmt.Sprint(stream.Decode(&streamed)), streamed, stream.InputOffset())
+	raw, err := json.Marshal(json.RawMessage(document))
+	add(json.Valid(document), string(raw), fmt.Sprint(err))
+	return
+}
+
+// The documents in full, and a digest of each one's mutations, most of which are invalid.
+func checkJSON() (lines []string) {
+	random := rand.New(rand.NewSource(1))
+	const alphabet = "0019,,:[]{}\"\\.-e tn<\x01\xff"
+	for _, document := range documents {
+		digest := fnv.New64()
+		for round := 0; round < 20; round++ {
+			at := random.Intn(len(document))
+			inserted := string([]byte{alphabet[random.Intn(len(alphabet))]})[:min(1, random.Intn(4))]
+			fmt.Fprint(digest, describe([]byte(document[:at]+inserted+document[at+random.Intn(2):])))
+			fmt.Fprint(digest, json.Valid([]byte(document[:at])))
+		}
+		lines = append(append(lines, describe([]byte(document))...), fmt.Sprint(digest.Sum64()))
+	}
+	return
+}
 
 // Returns the order in which goroutines get past their writes.
 func interleave() (steps []string) {
@@ -56,6 +127,8 @@ func main() {
 		json.Unmarshal(input.Bytes(), &request)
 		body := map[string]any{"type": fmt.Sprint(request.Body["type"], "_ok"), "in_reply_to": request.Body["msg_id"]}
 		switch request.Body["type"] {
+		case "json":
+			body["result"] = checkJSON()
 		case "interleave":
 			body["result"] = interleave()
 		case "spin":

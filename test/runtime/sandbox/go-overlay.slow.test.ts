@@ -73,6 +73,10 @@ describe.skipIf(!(await hasGoToolchain()))(
       expect(await writeGoOverlay(folder, { ...toolchain, GOROOT: changed })).toEqual([])
     })
 
+    it('give the same values and errors for valid and invalid JSON', async () => {
+      expect(JSON.stringify(await runBoth('json'))).toContain('[1,20,300,0,4]')
+    })
+
     it('run other goroutines between a check and an act that a write separates', async () => {
       const steps = (await runBoth('interleave')) as string[]
       expect(steps.slice(0, 3).sort()).toEqual(['a checks', 'b checks', 'c checks'])
