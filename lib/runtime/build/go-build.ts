@@ -22,6 +22,9 @@ import {
 import { findEncodingError } from './encoding-error.ts'
 import { writeGoOverlay } from './go-overlay.ts'
 
+/** Go fails if it can't ask Git about the program's repository, as when another user owns that. */
+const skipVcs = '-buildvcs=false'
+
 /** Not ENOENT, which any missing file has. */
 const notOnPath = 'GO_NOT_ON_PATH'
 
@@ -88,7 +91,7 @@ export async function compileWasm(
   try {
     if (existsSync(output)) await copyFile(output, built)
     const flags = await writeGoOverlay(scratch, settings)
-    await go(['build', '-o', built, ...flags, target], cwd, env)
+    await go(['build', '-o', built, skipVcs, ...flags, target], cwd, env)
     const wasm = await readFile(built)
     await rename(built, output)
     return encodeGoProgram(wasm, await readFile(script, 'utf8'))
@@ -119,7 +122,7 @@ export async function buildNative(
   const env = { GOTMPDIR: path.dirname(program), ...(needsCgo && { CGO_ENABLED: '1' }) }
   try {
     await readGoSettings(path.dirname(file))
-    const args = ['build', ...flags, '-o', program, await findBuildTarget(file)]
+    const args = ['build', skipVcs, ...flags, '-o', program, await findBuildTarget(file)]
     await go(args, path.dirname(file), env, { onExit })
     return undefined
   } catch (error) {
