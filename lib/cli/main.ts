@@ -4,11 +4,12 @@ import { detectUpdate, requireCurrentBuild } from '../course/installation/build-
 import { setLauncher } from '../course/launcher.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
+import { followClone } from '../course/workspace/follow-clone.ts'
 import { trySetUpWorkspace } from '../course/workspace/set-up.ts'
 import { runCommandLine } from './command-line.ts'
 import { commands } from './commands.ts'
 import { findCommand } from './options/command-names.ts'
-import { createContext } from './process/context.ts'
+import { type CliContext, createContext } from './process/context.ts'
 import { detectLauncher } from './process/detect-launcher.ts'
 import { InterruptedError, listenForInterrupts } from './process/interruption.ts'
 import { OutputStream } from './process/output.ts'
@@ -33,10 +34,7 @@ export async function main(argv: string[], entry: string): Promise<number> {
     const command = findCommand(commands, word)?.name ?? word
     // The shell hides errors, and slightly old candidates are better than none.
     if (command !== 'complete') requireCurrentBuild(findPackageRoot())
-    // A command that needs the workspace reports the error itself.
-    const workspace = ignoreUserError(() => locateWorkspace(context.cwd))
-    if (workspace && !commandsWithoutSetUp.includes(command ?? ''))
-      trySetUpWorkspace(workspace, findPackageRoot())
+    if (!commandsWithoutSetUp.includes(command ?? '')) prepareWorkspace(context)
     setLauncher(detectLauncher(entry, context.cwd, context.env))
     const args = command !== undefined ? argv : [context.interactive ? 'start' : '--help']
     try {
@@ -59,6 +57,14 @@ export async function main(argv: string[], entry: string): Promise<number> {
   // Interrupted work may still be keeping the event loop alive.
   if (interruption.signal.aborted) process.exit(status.exitCode)
   return status.exitCode
+}
+
+/** A command that needs the workspace reports any error itself. */
+function prepareWorkspace({ cwd, notify }: CliContext): void {
+  const change = ignoreUserError(() => followClone(cwd))
+  if (change) notify(`This clone now uses the workspace ${change.to}. ${change.from} is unchanged.`)
+  const workspace = ignoreUserError(() => locateWorkspace(cwd))
+  if (workspace) trySetUpWorkspace(workspace, findPackageRoot())
 }
 
 type ExitStatus = { exitCode: number; message?: string }

@@ -1,21 +1,25 @@
-// Where `start` may create a workspace, after `locateWorkspace` has found none.
-import { accessSync, constants, existsSync, readdirSync, readlinkSync, statSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+// Where `start` may create or keep a workspace.
+import { accessSync, constants, existsSync, readdirSync, readlinkSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import {
   findOrigin,
   findPackagesFolder,
+  getDefaultPlace,
   getLinkPath,
   isOwnedByLearner,
   listPlaces,
+  listPlacesOutside,
   type Origin,
-  readRecordedPlace,
 } from './clone.ts'
+import { isLostWithContainer, isMountedInContainer, isPinned } from './container.ts'
 import { withDiskErrors } from './disk-error.ts'
-import { recognizeWorkspace } from './find.ts'
+import { findOwningClone, recognizeWorkspace } from './find.ts'
 import { hasOurTsconfig, isUnclaimed } from './ownership.ts'
-import { isFolder, isLink, listAncestors, resolveLinks } from './paths.ts'
+import { isFolder, isInside, isLink, listAncestors, resolveLinks } from './paths.ts'
+import { listRecordedPlaces } from './place-record.ts'
 import { defaultWorkspaceName, stateFolderName, taskFilePath, type Workspace } from './workspace.ts'
 
 /** Recognizes a workspace whose `.workbench/` was deleted, by its task files. */
@@ -59,41 +63,64 @@ export function chooseNewFolder(origin: Origin, track: Track): string {
   if (origin.kind === 'folder' && (linked === undefined || isFolder(link)))
     return requireAvailable(link, track, 'Rename it, or run `npx workbench start` in another folder.')
   const places = origin.kind === 'clone' ? listPlaces(origin) : []
-  const previous = (origin.kind === 'clone' ? readRecordedPlace(origin.folder) : undefined) ?? linked
-  if (previous !== undefined && !places.includes(previous)) {
+  const recorded = origin.kind === 'clone' ? listRecordedPlaces(origin.folder)[0] : undefined
+  const previous = recorded?.original ?? linked
+  // A workspace that was in the clone can't be on a drive that isn't mounted. Any other may be.
+  if (previous !== undefined && recorded?.neighbor !== link && !places.includes(previous)) {
     if (isFolder(previous) && isAvailable(previous, track)) return previous
-    // It may only be on a drive that isn't mounted.
     throw new UserError(
       'workspace-gone',
-      `Your workspace ${previous} is missing. Restore it, or start a new one with \`npx workbench start --workspace <folder>\`.`,
+      `Your workspace ${previous} is missing. ${adviseOnMissing(previous, origin)}`,
     )
   }
   // A clone that starts over keeps its place, and doesn't take another clone's workspace.
-  const place = (previous === undefined ? places : [previous, ...places]).find((folder) => {
-    if (!existsSync(folder)) return !isLink(folder) && isWritable(dirname(folder))
+  const place = [...places.filter((folder) => folder === previous), ...places].find((folder) => {
+    if (!existsSync(folder)) return (folder === link || !isLink(folder)) && isWritable(dirname(folder))
     return isOwnedByLearner(folder, origin.folder) && isWritable(folder) && isAvailable(folder, track)
   })
   if (place !== undefined) return place
   throw new UserError(
     'no-permission',
-    "Can't create a workspace beside the clone or in your home folder, because neither can be written. " +
+    `Can't create a workspace in ${[...new Set(places.map(dirname))].join(' or ')}, which can't be written. ` +
       'Choose a folder with `npx workbench start --workspace <folder>`.',
     3,
   )
 }
+
+function adviseOnMissing(missing: string, origin: Origin): string {
+  const start = (folder: string): string => `\`npx workbench start --workspace ${folder}\``
+  if (origin.kind === 'clone' && isMountedInContainer(origin.folder) && !isInside(missing, origin.folder))
+    return `If it's on the host, mount it too. Or start a new one in the clone with ${start(quoteForShell(getLinkPath(origin)))}.`
+  const neighbor = getDefaultPlace(origin.folder)
+  return origin.kind === 'clone' && recognizeWorkspace(neighbor)
+    ? `Restore it, or use the one beside the clone with ${start(quoteForShell(neighbor))}.`
+    : `Restore it, or start a new one with ${start('<folder>')}.`
+}
+
+/** The build, the course or Git would read or replace a workspace in these folders of a clone. */
+const reservedFolders = ['.git', 'bin', 'dist', 'exercises', 'lib', 'solutions', 'test']
 
 /** Checks a folder that the learner chose, and returns its real path. */
 export function checkChosenFolder(path: string, track: Track): string {
   const existing = listAncestors(path).find((ancestor) => existsSync(ancestor)) ?? path
   const folder = join(resolveLinks(existing), relative(existing, path))
   const origin = findOrigin(folder)
-  const unsafe = origin.kind === 'clone' ? origin.folder : findPackagesFolder(folder)
+  const unsafe = findUnsafeParent(folder, origin)
   if (unsafe !== undefined)
     throw new UserError(
       'unsafe-folder',
       `Can't keep a workspace in ${folder}: Git or npm could delete it. Choose a folder outside ${unsafe}.`,
     )
+  // The clone's own link leads nowhere, and gives way.
+  if (origin.kind === 'clone' && folder === getLinkPath(origin) && !existsSync(folder)) return folder
   return requireAvailable(folder, track, 'Choose a new or empty folder.')
+}
+
+function findUnsafeParent(folder: string, origin: Origin): string | undefined {
+  if (origin.kind === 'folder') return findPackagesFolder(folder)
+  if (!isMountedInContainer(origin.folder) && !isPinned(folder)) return origin.folder
+  const [top = ''] = relative(origin.folder, folder).split(sep)
+  return reservedFolders.includes(top) ? join(origin.folder, top) : findPackagesFolder(folder)
 }
 
 function requireAvailable(folder: string, track: Track, advice: string): string {
@@ -102,9 +129,20 @@ function requireAvailable(folder: string, track: Track, advice: string): string 
   throw new UserError('folder-in-use', `Can't create a workspace in ${folder}: ${problem}. ${advice}`)
 }
 
-/** If a clone is mounted into a container, it may be the only folder that outlives the container. */
-export function isMountPoint(folder: string): boolean {
-  return statSync(folder).dev !== statSync(dirname(folder)).dev
+/** Throws a UserError if the workspace would be lost with a container, unless the learner chose its place. */
+export function assertOutlivesContainer(workspace: Workspace, cwd: string): void {
+  const clone = findOwningClone(workspace, cwd)?.folder
+  const folder = resolveLinks(workspace.folder)
+  if (clone === undefined || !isMountedInContainer(clone) || !isLostWithContainer(folder, clone)) return
+  if (isPinned(folder) || !listPlacesOutside(clone).includes(folder)) return
+  // The learner runs the move, because a copy to another file system can stop halfway.
+  const move = `rm -f ${defaultWorkspaceName} && mv ${quoteForShell(folder)} ${defaultWorkspaceName}`
+  const lines = [
+    `Your workspace ${folder} will be deleted with this container. Move it into the clone, which is mounted:`,
+    `  cd ${quoteForShell(clone)} && ${move} && npx workbench start`,
+    `If you know that its folder lasts, run \`npx workbench start --workspace ${quoteForShell(folder)}\` instead.`,
+  ]
+  throw new UserError('unsafe-place', lines.join('\n'), 3)
 }
 
 function isWritable(folder: string): boolean {

@@ -2,9 +2,8 @@
 import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { ignoreUserError } from '../../common/user-error.ts'
 import { isPackageRoot } from '../track/root.ts'
-import { readIfExists } from './disk-error.ts'
+import { isMountedInContainer } from './container.ts'
 import { listAncestors, resolveLinks } from './paths.ts'
 import { defaultWorkspaceName } from './workspace.ts'
 
@@ -31,32 +30,20 @@ export function getLinkPath({ folder }: Origin): string {
 
 /** The folders that may hold a workspace called `name`, best first. */
 export function listPlaces({ kind, folder }: Origin, name = defaultWorkspaceName): string[] {
-  const names = Array.from({ length: 99 }, (_, index) => (index === 0 ? name : `${name}-${index + 1}`))
-  const parents = kind === 'clone' ? [dirname(folder), resolveLinks(homedir())] : [folder]
-  return parents.flatMap((parent) => names.map((name) => join(parent, name)))
+  const goesOutside = kind === 'clone' && !isMountedInContainer(folder)
+  return goesOutside ? listPlacesOutside(folder, name) : listPlacesIn(folder, name)
+}
+
+export function listPlacesOutside(clone: string, name = defaultWorkspaceName): string[] {
+  return [dirname(clone), resolveLinks(homedir())].flatMap((parent) => listPlacesIn(parent, name))
+}
+
+function listPlacesIn(parent: string, name: string): string[] {
+  return Array.from({ length: 99 }, (_, index) => join(parent, index === 0 ? name : `${name}-${index + 1}`))
 }
 
 export function getDefaultPlace(clone: string): string {
   return join(dirname(clone), defaultWorkspaceName)
-}
-
-/**
- * If a clone's workspace isn't in the default place, one of these files names it, so that it's found without the link.
- * The first is for a clone whose parent folder is read-only.
- */
-export function getRecordPaths(clone: string): [inHome: string, besideClone: string] {
-  return [
-    join(homedir(), '.gossip-workbench', clone.replace(':', ''), 'workspace'),
-    join(dirname(clone), `.${basename(clone)}.workspace`),
-  ]
-}
-
-export function readRecordedPlace(clone: string): string | undefined {
-  for (const path of getRecordPaths(clone)) {
-    const text = isOwnedByLearner(path, clone) && ignoreUserError(() => readIfExists(path)?.toString())
-    if (text) return resolve(dirname(clone), text.replace(/\r?\n$/, ''))
-  }
-  return undefined
 }
 
 /** In a folder such as /tmp, the clone's neighbors may be another user's. Some disks report one owner for every file. */

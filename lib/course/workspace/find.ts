@@ -1,13 +1,10 @@
-import { isAbsolute, join, relative, resolve } from 'node:path'
-import {
-  findOrigin,
-  getDefaultPlace,
-  getLinkPath,
-  isOwnedByLearner,
-  type Origin,
-  readRecordedPlace,
-} from './clone.ts'
-import { isFolder, listAncestors, resolveLinks } from './paths.ts'
+import { basename, isAbsolute, join, relative, resolve } from 'node:path'
+import { ignoreUserError } from '../../common/user-error.ts'
+import { findPackageRoot } from '../track/root.ts'
+import { findOrigin, getDefaultPlace, getLinkPath, isOwnedByLearner, type Origin } from './clone.ts'
+import { createStaleLinkError, rejectStrayPrograms } from './conflict.ts'
+import { isFolder, isLink, isRealFolder, listAncestors, resolveLinks } from './paths.ts'
+import { listRecordedPlaces, readLinkedPlace } from './place-record.ts'
 import { upgradeWorkspace } from './upgrade.ts'
 import { defaultWorkspaceName, statePath, type Workspace } from './workspace.ts'
 
@@ -34,8 +31,18 @@ export function findWorkspace(from: string, shellFolder = process.env.PWD): Work
   return undefined
 }
 
-/** Finds the workspace that encloses `folder`, or that `start` created from there. A shared one comes last. */
+/**
+ * Finds the workspace that encloses `folder`, or that `start` created from there. Throws a UserError if another folder
+ * also looks like that workspace.
+ */
 export function locateWorkspace(folder: string): Workspace | undefined {
+  const workspace = findNearestWorkspace(folder)
+  if (workspace) rejectLookalikes(workspace, folder)
+  return workspace
+}
+
+/** A shared workspace comes last. */
+export function findNearestWorkspace(folder: string): Workspace | undefined {
   const enclosing = findWorkspace(folder)
   if (enclosing && !enclosing.isShared) return enclosing
   const child = findWorkspace(join(folder, defaultWorkspaceName))
@@ -45,10 +52,49 @@ export function locateWorkspace(folder: string): Workspace | undefined {
 
 /** Follows the origin's link. A clone's workspace is also found without one, as after `git clean`. */
 export function findOwnWorkspace(origin: Origin): Workspace | undefined {
-  const linked = recognizeWorkspace(getLinkPath(origin))
-  if (linked || origin.kind === 'folder') return linked
-  const recorded = readRecordedPlace(origin.folder)
-  if (recorded !== undefined) return recognizeWorkspace(recorded)
-  const place = getDefaultPlace(origin.folder)
-  return isOwnedByLearner(place, origin.folder) ? recognizeWorkspace(place) : undefined
+  const link = getLinkPath(origin)
+  const linked = recognizeWorkspace(link)
+  if (origin.kind === 'folder') return linked
+  // A real folder is the clone's own, unless we know that it replaced a link.
+  const canBeOverruled = linked === undefined || isLink(link) || readLinkedPlace(origin.folder) !== undefined
+  const placed = canBeOverruled ? findPlacedWorkspace(origin.folder) : undefined
+  if (linked === undefined || placed === undefined) return linked ?? placed
+  const target = resolveLinks(link)
+  const place = resolveLinks(placed.folder)
+  // In a copy, an absolute link still leads to the original, whose name is the same.
+  const isDisplaced = target !== place && (isRealFolder(link) || basename(target) === basename(place))
+  return isDisplaced ? placed : linked
+}
+
+function findPlacedWorkspace(clone: string): Workspace | undefined {
+  const recorded = listRecordedPlaces(clone)
+  const listIfOwned = (folder: string): string[] => (isOwnedByLearner(folder, clone) ? [folder] : [])
+  const folders =
+    recorded.length === 0
+      ? listIfOwned(getDefaultPlace(clone))
+      : recorded.flatMap(({ neighbor, original }) => [...listIfOwned(neighbor), original])
+  return folders.values().map(recognizeWorkspace).find(Boolean)
+}
+
+/** The clone that `workspace` belongs to: the one around `cwd`, or else the installation. */
+export function findOwningClone(workspace: Workspace, cwd: string): Origin | undefined {
+  const isWorkspace = (folder: string | undefined): boolean =>
+    folder !== undefined && resolveLinks(folder) === resolveLinks(workspace.folder)
+  const origin = findOrigin(cwd)
+  if (origin.kind === 'clone' && isWorkspace(getLinkPath(origin))) return origin
+  return [origin, findOrigin(findPackageRoot())].find(
+    (clone) => clone.kind === 'clone' && isWorkspace(ignoreUserError(() => findOwnWorkspace(clone))?.folder),
+  )
+}
+
+/** Throws a UserError if the `gossip-workspace` of the workspace's clone leads to other programs. */
+export function rejectLookalikes(workspace: Workspace, cwd = workspace.folder): void {
+  const clone = findOwningClone(workspace, cwd)
+  const own = clone && findOwnWorkspace(clone)
+  if (clone === undefined || own === undefined) return
+  const link = getLinkPath(clone)
+  const folder = resolveLinks(own.folder)
+  if (resolveLinks(link) === folder) return
+  if (isRealFolder(link)) rejectStrayPrograms(link, folder)
+  else if (recognizeWorkspace(link)) throw createStaleLinkError(clone.folder, link, folder)
 }

@@ -9,7 +9,7 @@ import { linkFolderTo } from './clone-link.ts'
 import { getErrorCode, ignoreDiskError } from './disk-error.ts'
 import { recognizeWorkspace } from './find.ts'
 import { findLostReference, listLinksToRetarget, type Move, type Reference } from './outside-references.ts'
-import { ensureFolder } from './paths.ts'
+import { ensureFolder, isRealFolder } from './paths.ts'
 import { cachePath, stateFolderName } from './workspace.ts'
 
 export type MoveObstacle =
@@ -77,9 +77,6 @@ function retargetLink(folder: string, { file, target }: Reference): void {
 }
 
 const isFree = (path: string): boolean => ignoreDiskError(() => lstatSync(path)) === undefined
-
-export const isRealFolder = (path: string): boolean =>
-  ignoreDiskError(() => lstatSync(path))?.isDirectory() === true
 
 /** Searches below `folder`, without following links. Of `node_modules`, which is large, it checks only the top level. */
 export function listWorkspacesIn(folder: string): string[] {

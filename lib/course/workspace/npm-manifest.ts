@@ -3,6 +3,7 @@ import { describeOversizedSource } from '../../common/source-size.ts'
 import { UserError } from '../../common/user-error.ts'
 import { readIfExists, withDiskErrors } from './disk-error.ts'
 import { linkFolder, linkName } from './link-package.ts'
+import { writeAtomically } from './user-files.ts'
 import type { Workspace } from './workspace.ts'
 
 const linkSpecifier = `file:${linkFolder}`
@@ -30,16 +31,14 @@ export function readDependency(workspace: Workspace): 'no-manifest' | 'undeclare
   return specifier === undefined && fields.name !== linkName ? 'undeclared' : 'own-copy'
 }
 
-/** Adds the link to a learner's own package.json, keeping its indentation and line endings. Resolves to whether it did. */
-export async function declareLink(workspace: Workspace): Promise<boolean> {
+/** Adds the link to a learner's own package.json, keeping its indentation and line endings. Returns whether it did. */
+export function declareLink(workspace: Workspace): boolean {
   const manifest = readManifest(workspace)
   if (manifest === undefined || readDependency(workspace) !== 'undeclared') return false
   const { fields, text } = manifest
   const dependencies = { ...fields.dependencies, [linkName]: linkSpecifier }
   const [, newline = '\n', indent = '  '] = /(\r?\n)([ \t]+)"/.exec(text) ?? []
   const updated = `${JSON.stringify({ ...fields, dependencies }, null, indent)}\n`.replaceAll('\n', newline)
-  // Every command loads this module, and few of them need node:crypto.
-  const { writeAtomically } = await import('./user-files.ts')
   withDiskErrors(manifestPath(workspace), () => writeAtomically(manifestPath(workspace), updated))
   return true
 }

@@ -22,6 +22,10 @@ export function isFolder(path: string): boolean {
   return ignoreDiskError(() => statSync(path).isDirectory()) ?? false
 }
 
+export function isRealFolder(path: string): boolean {
+  return ignoreDiskError(() => lstatSync(path).isDirectory()) ?? false
+}
+
 export function isLink(path: string): boolean {
   return ignoreDiskError(() => lstatSync(path).isSymbolicLink()) ?? false
 }

@@ -3,11 +3,12 @@ import { existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { findPackagesFolder, getLinkPath, listPlaces, type Origin } from './clone.ts'
-import { recordPlace } from './clone-link.ts'
+import { isMountedInContainer, isPinned, keepInClone } from './container.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { mayBeTracked } from './git.ts'
-import { isRealFolder, listWorkspacesIn, type MoveOutcome, moveWorkspace } from './move.ts'
-import { ensureFolder, isLink, resolveLinks } from './paths.ts'
+import { listWorkspacesIn, type MoveOutcome, moveWorkspace } from './move.ts'
+import { ensureFolder, isLink, isRealFolder, resolveLinks } from './paths.ts'
+import { recordOuterPlace } from './place-record.ts'
 import type { Workspace } from './workspace.ts'
 
 /** The clone's own workspace goes first, so that it gets the default place, or the `chosen` one. */
@@ -20,6 +21,13 @@ export function relocateWorkspaces(
   const found = new Set(origin.kind === 'clone' ? listWorkspacesIn(origin.folder) : [])
   const currentFolder = current && resolveLinks(current.folder)
   if (currentFolder && findPackagesFolder(currentFolder)) found.add(currentFolder)
+  for (const folder of found) {
+    const isRequested = folder === own && chosen !== undefined && chosen !== own
+    const isSafe = origin.kind === 'clone' && (isPinned(folder) || isMountedInContainer(origin.folder))
+    if (isRequested || !isSafe || findPackagesFolder(folder)) continue
+    keepInClone(folder, origin.folder)
+    found.delete(folder)
+  }
   const outcomes = origin.kind === 'clone' && found.delete(own) ? [moveOwnWorkspace(own, origin, chosen)] : []
   for (const folder of found) {
     if (origin.kind === 'clone' && mayBeTracked(origin, folder)) continue
@@ -41,5 +49,5 @@ function moveOwnWorkspace(from: string, clone: Origin, chosen: string | undefine
     withDiskErrors(chosen, () => ensureFolder(dirname(chosen)))
   }
   const places = chosen === undefined ? listPlaces(clone) : [chosen]
-  return moveWorkspace(from, places, (place) => recordPlace(clone.folder, place))
+  return moveWorkspace(from, places, (place) => recordOuterPlace(clone.folder, place))
 }

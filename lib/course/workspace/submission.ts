@@ -4,7 +4,7 @@ import { getLanguage } from '../track/languages.ts'
 import { findPackageRoot } from '../track/root.ts'
 import type { Task } from '../track/task.ts'
 import { findProgramFile, findTaskFileLanguage, listProgramFiles } from './current-program.ts'
-import { findWorkspace, locateWorkspace } from './find.ts'
+import { findWorkspace, locateWorkspace, rejectLookalikes } from './find.ts'
 import { noWorkspaceMessage, type UserSession } from './learner.ts'
 import { isFolder, isInside, resolveLinks } from './paths.ts'
 import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
@@ -48,6 +48,7 @@ function resolveTaskFile(task: Task, path: string): string {
 
 export function getWorkspaceSubmission(task: Task, workspace: Workspace): TaskSubmission {
   assertWorkspaceExists(workspace)
+  rejectLookalikes(workspace)
   const file = findProgramFile(workspace, task)
   checkProgramFile(file, `Restore the stub with \`npx workbench reset ${task.number}\`.`)
   return { task, file, workspace }

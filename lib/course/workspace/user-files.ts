@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto'
 import {
   accessSync,
   chmodSync,
@@ -44,7 +43,7 @@ export function writeAtomically(file: string, data: string | Buffer): void {
   const target = old ? realpathSync(file) : file
   // A rename would replace even a read-only file.
   if (old) accessSync(target, constants.W_OK)
-  const temporary = join(dirname(target), `.workbench-${randomUUID()}`)
+  const temporary = join(dirname(target), `.workbench-${crypto.randomUUID()}`)
   try {
     writeFileSync(temporary, data, { mode: old ? 0o600 : 0o666, flush: true })
     if (old) {

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { createTempDir, spawnWorkbench } from '../../cli/workbench.ts'
+import { quoteForShell } from '../../../lib/common/quote-for-shell.ts'
+import { createTempDir, executable, spawnWorkbench } from '../../cli/workbench.ts'
 import { addFiles } from '../track/exercises.ts'
 
 export const git = (cwd: string, ...args: string[]) =>
@@ -50,6 +51,22 @@ export function addWork(folder: string, text = '// mine\n'): void {
     '.workbench/gossip-workbench.txt': stored('gossip-workbench.txt'),
   })
 }
+
+export const echoFile = '0-warm-up/1-echo.ts'
+
+/** A program for 0.1. A wrong one replies with `reply`, which its report shows. */
+export const renderEcho = (reply?: string) =>
+  `export default (node) => node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo${reply ? `: '${reply}'` : ''} }))\n`
+
+/** The last command line that a message suggests. */
+export const findSuggestedLine = (message: string) =>
+  (message.split('\n').findLast((line) => /^ {2}(cd|mv) /.test(line)) ?? 'false').replace(
+    'npx workbench',
+    'workbench',
+  )
+
+/** Defines `workbench` for a shell script. */
+export const shellPrelude = `workbench() { ${quoteForShell(process.execPath)} ${quoteForShell(executable)} "$@"; }\n`
 
 /** The mode and content of each file and link below `folder`, by its relative path. */
 export function snapshotFolder(folder: string, prefix = ''): Record<string, string> {

@@ -50,7 +50,7 @@ describe('the link to the installation', () => {
     const render = (extra: string) =>
       `{\r\n\t"name": "mine",\r\n\t"dependencies": {\r\n\t\t"yjs": "13"${extra}\r\n\t}\r\n}\r\n`
     addFiles(workspace.folder, { 'package.json': render('') })
-    await declareLink(workspace)
+    declareLink(workspace)
     expect(readFileSync(join(workspace.folder, 'package.json'), 'utf8')).toBe(
       render(',\r\n\t\t"gossip-workbench": "file:.workbench/link"'),
     )

@@ -1,15 +1,21 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, readlinkSync } from 'node:fs'
+import { isAbsolute, join } from 'node:path'
 import { catchUserError, ignoreUserError, UserError } from '../../../common/user-error.ts'
 import { adviseRestore } from '../../../course/installation/advice.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { solutionFile } from '../../../course/track/solutions.ts'
-import { chooseNewFolder, locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
-import { findOrigin } from '../../../course/workspace/clone.ts'
+import {
+  assertOutlivesContainer,
+  chooseNewFolder,
+  locateStatelessWorkspace,
+} from '../../../course/workspace/choose-folder.ts'
+import { findOrigin, getDefaultPlace, getLinkPath, type Origin } from '../../../course/workspace/clone.ts'
+import { canLinkRelatively } from '../../../course/workspace/clone-link.ts'
+import { isPinned } from '../../../course/workspace/container.ts'
 import { findTaskLanguage } from '../../../course/workspace/current-program.ts'
 import { findEditor, noEditorMessage } from '../../../course/workspace/editor.ts'
-import { locateWorkspace } from '../../../course/workspace/find.ts'
+import { findOwningClone, locateWorkspace } from '../../../course/workspace/find.ts'
 import { assertGoInstalled } from '../../../course/workspace/go-module.ts'
 import {
   findJournalDamage,
@@ -19,6 +25,7 @@ import {
 } from '../../../course/workspace/journal.ts'
 import { noWorkspaceMessage } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
+import { isFolder, isInside, resolveLinks } from '../../../course/workspace/paths.ts'
 import { probeSaving } from '../../../course/workspace/probe-saving.ts'
 import { describeSharedWorkspace } from '../../../course/workspace/upgrade.ts'
 import { statePath } from '../../../course/workspace/workspace.ts'
@@ -89,24 +96,64 @@ export function checkGo(cwd: string): HealthStatus | undefined {
 }
 
 export function checkWorkspace(cwd: string): HealthStatus {
-  const workspace = locateWorkspace(cwd)
-  if (workspace === undefined) return checkMissingWorkspace(cwd)
   try {
+    const workspace = locateWorkspace(cwd)
+    if (workspace === undefined) return checkMissingWorkspace(cwd)
+    assertOutlivesContainer(workspace, cwd)
     probeSaving(workspace)
     for (const file of [journalPath(workspace), localPassesPath(workspace)]) {
       const damage = findJournalDamage(file)
       if (damage !== undefined) return { kind: 'error', text: describeDamage(damage, file) }
     }
-    return { kind: 'ok', text: `The workspace ${workspace.folder} can save your progress.` }
+    return { kind: 'ok', text: `The workspace ${resolveLinks(workspace.folder)} can save your progress.` }
   } catch (error) {
     if (error instanceof UserError) return { kind: 'error', text: error.message }
     throw error
   }
 }
 
+/** How the workspace and its clone are joined. Returns nothing for a workspace without a clone. */
+export function checkClone(cwd: string): HealthStatus[] {
+  const workspace = ignoreUserError(() => locateWorkspace(cwd))
+  const clone = workspace && findOwningClone(workspace, cwd)
+  if (workspace === undefined || clone === undefined) return []
+  const folder = resolveLinks(workspace.folder)
+  const neighbor = resolveLinks(getDefaultPlace(clone.folder))
+  const status = isInside(folder, clone.folder)
+    ? checkInnerWorkspace(folder, clone)
+    : checkCloneLink(folder, clone)
+  if (neighbor === folder || !isFolder(statePath({ folder: neighbor }))) return [status]
+  return [status, { kind: 'note', text: `${neighbor} is a workspace too, but this clone doesn't use it.` }]
+}
+
+function checkInnerWorkspace(folder: string, clone: Origin): HealthStatus {
+  if (isPinned(folder) && existsSync(join(folder, '.git')))
+    return {
+      kind: 'ok',
+      text: 'The workspace is in the clone, so that it outlives a container. Deleting the clone deletes it.',
+    }
+  return {
+    kind: 'note',
+    text: `The workspace is in the clone, where \`git clean\` could delete it. Run \`npx workbench start\` in ${clone.folder}.`,
+  }
+}
+
+function checkCloneLink(folder: string, clone: Origin): HealthStatus {
+  const link = getLinkPath(clone)
+  const advice = `Run \`npx workbench start\` in ${clone.folder}.`
+  if (resolveLinks(link) !== folder)
+    return { kind: 'note', text: `${link} doesn't lead to the workspace. ${advice}` }
+  return canLinkRelatively && isAbsolute(readlinkSync(link))
+    ? {
+        kind: 'note',
+        text: `${link} is an absolute link, so a copy would still lead to this workspace. ${advice}`,
+      }
+    : { kind: 'ok', text: `${link} links to the workspace.` }
+}
+
 /** Returns undefined outside a workspace. */
 export function checkLink(cwd: string): HealthStatus | undefined {
-  const workspace = locateWorkspace(cwd)
+  const workspace = ignoreUserError(() => locateWorkspace(cwd))
   if (workspace === undefined) return undefined
   if (workspace.isShared) return { kind: 'error', text: describeSharedWorkspace(workspace) }
   try {

@@ -6,6 +6,7 @@ import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { HealthStatus } from './health-checks.ts'
 import {
+  checkClone,
   checkCompiler,
   checkEditor,
   checkGo,
@@ -35,6 +36,7 @@ export async function run({ context }: Invocation, extra?: ExtraRequirements): P
   report(await checkSandbox(() => openSandbox(context), context.now))
   report(await extra?.check())
   report(checkWorkspace(context.cwd))
+  for (const status of checkClone(context.cwd)) report(status)
   report(checkLink(context.cwd))
   report(checkGo(context.cwd))
   report(checkCompiler())

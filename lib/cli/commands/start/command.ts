@@ -14,7 +14,7 @@ export const startCommand = {
   },
   description:
     'Opens the current workspace in the interactive UI. ' +
-    'If there is no workspace, it creates ./gossip-workspace. In a clone of the workbench, that is a link to a folder beside the clone. ' +
+    'If there is no workspace, it creates ./gossip-workspace. In a clone of the workbench, that is a link to a folder beside the clone, unless the clone is mounted into a container. ' +
     'When not run in a terminal, it prints the task list instead. ' +
     'If you use a screen reader, set INK_SCREEN_READER=true.',
   options: {

@@ -1,23 +1,33 @@
+import { existsSync, rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
 import type { Track } from '../../../course/track/load.ts'
 import {
+  assertOutlivesContainer,
   checkChosenFolder,
   chooseNewFolder,
-  isMountPoint,
   listPrograms,
   locateStatelessWorkspace,
 } from '../../../course/workspace/choose-folder.ts'
 import { findOrigin, getLinkPath, type Origin } from '../../../course/workspace/clone.ts'
-import { linkFolderTo, recordPlace } from '../../../course/workspace/clone-link.ts'
+import { canLinkRelatively, linkFolderTo } from '../../../course/workspace/clone-link.ts'
+import {
+  isLostWithContainer,
+  isMountedInContainer,
+  isPinned,
+  keepInClone,
+  pinWorkspace,
+} from '../../../course/workspace/container.ts'
 import { createWorkspace, ensureWorkspace, updateStubs } from '../../../course/workspace/create.ts'
 import {
+  findOwningClone,
   findOwnWorkspace,
   findWorkspace,
   locateWorkspace,
   recognizeWorkspace,
 } from '../../../course/workspace/find.ts'
-import { isInside, resolveLinks } from '../../../course/workspace/paths.ts'
+import { isInside, isLink, resolveLinks } from '../../../course/workspace/paths.ts'
+import { recordLinkedPlace, recordOuterPlace } from '../../../course/workspace/place-record.ts'
 import { relocateWorkspaces } from '../../../course/workspace/relocate.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
 import { formatPath, pluralize } from '../../../render/format/text.ts'
@@ -29,6 +39,8 @@ export function openWorkspace(track: Track, option: string | undefined, context:
   const { cwd, notify } = context
   const create = (folder: string): Workspace => {
     const hadPrograms = listPrograms(folder, track).length > 0
+    // The clone's link leads nowhere, and the workspace takes its place.
+    if (isLink(folder) && !existsSync(folder)) rmSync(folder)
     const created = createWorkspace(folder, track)
     notify(
       hadPrograms
@@ -40,7 +52,9 @@ export function openWorkspace(track: Track, option: string | undefined, context:
   }
   const origin = findOrigin(cwd)
   const chosen = option === undefined ? undefined : checkChosenFolder(resolve(cwd, option), track)
+  if (origin.kind === 'clone') repairStaleLink(origin, chosen, context)
   const located = locateWorkspace(cwd)
+  if (located && chosen === undefined) assertOutlivesContainer(located, cwd)
   const stateless = located || chosen ? undefined : locateStatelessWorkspace(cwd, track)
   const before = stateless ? create(stateless.folder) : located
   const movedTo = relocate(origin, before, chosen, context)
@@ -52,19 +66,25 @@ export function openWorkspace(track: Track, option: string | undefined, context:
       notify(`Added missing file ${formatPath(file, cwd)}.`)
     const updated = updateStubs(workspace, track)
     if (updated.length > 0) notify(`Updated ${pluralize(updated.length, 'stub')} that you haven't edited.`)
-  } else if (origin.kind === 'clone' && chosen === undefined && isMountPoint(origin.folder))
-    notify(
-      'The clone is on a separate disk. In a container, keep your work on a volume: `npx workbench start --workspace <folder>`.',
-    )
+  }
   const own = chosen ?? findOwnWorkspace(origin)?.folder ?? folder
   const needsLink = origin.kind === 'clone' || (chosen !== undefined && findWorkspace(cwd) === undefined)
   if (needsLink) link(origin, resolveLinks(own), context)
+  protect(workspace, chosen !== undefined, context)
 
   // Paths are shortest through the link.
   const linked = locateWorkspace(cwd)
   if (linked && resolveLinks(linked.folder) === resolveLinks(folder)) return linked
   if (chosen !== undefined) notify(`To use this workspace again, run commands in ${chosen}`)
   return workspace
+}
+
+/** In a copy of a clone, an absolute link still leads to the original's workspace. */
+function repairStaleLink(clone: Origin, chosen: string | undefined, context: CliContext): void {
+  const path = getLinkPath(clone)
+  const own = isLink(path) && existsSync(path) && findOwnWorkspace(clone)
+  if (!own || own.folder === path) return
+  link(clone, chosen !== undefined && recognizeWorkspace(chosen) ? chosen : resolveLinks(own.folder), context)
 }
 
 /** Returns the new place of the `current` workspace, if it moved. */
@@ -90,16 +110,39 @@ function relocate(
   return movedTo
 }
 
+/** Records a place that was chosen in a container. */
+function protect(workspace: Workspace, isChosen: boolean, { cwd, notify }: CliContext): void {
+  const folder = resolveLinks(workspace.folder)
+  const around = findOrigin(folder)
+  if (around.kind === 'clone' && isMountedInContainer(around.folder)) {
+    if (!isPinned(folder)) notify('The clone is mounted into a container, so your work is kept in the clone.')
+    keepInClone(folder, around.folder)
+  } else if (isChosen) {
+    const clone = findOwningClone(workspace, cwd)
+    if (clone && isLostWithContainer(folder, clone.folder)) pinWorkspace(folder)
+  }
+}
+
 /** Makes later commands in the origin find the workspace in the real folder `target`. */
 function link(origin: Origin, target: string, { notify }: CliContext): void {
   if (isInside(resolveLinks(origin.folder), target)) return
   const path = getLinkPath(origin)
-  const previous = findOwnWorkspace(origin)
-  const previousFolder = previous && resolveLinks(previous.folder)
-  if (origin.kind === 'clone' && !isInside(target, origin.folder)) recordPlace(origin.folder, target)
-  const outcome = linkFolderTo(path, target)
+  const isClone = origin.kind === 'clone'
+  const previous = [recognizeWorkspace(path), findOwnWorkspace(origin)].flatMap((workspace) =>
+    workspace ? [resolveLinks(workspace.folder)] : [],
+  )
+  if (isClone) {
+    recordOuterPlace(origin.folder, target)
+    recordLinkedPlace(origin.folder, target)
+  }
+  // Only a clone has a record to fall back on after it moves alone.
+  const outcome = linkFolderTo(
+    path,
+    target,
+    canLinkRelatively && (isClone || isInside(target, origin.folder)),
+  )
   if (outcome.kind === 'created') notify(`${path} now links to ${target}`)
   if (outcome.kind === 'failed') notify(describeLinkFailure(path, target, outcome.code))
-  if (previousFolder !== undefined && previousFolder !== target)
-    notify(`Your other workspace, ${previousFolder}, is unchanged.`)
+  for (const folder of new Set(previous))
+    if (folder !== target) notify(`Your other workspace, ${folder}, is unchanged.`)
 }

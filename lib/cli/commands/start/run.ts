@@ -33,7 +33,7 @@ export async function run({ args: [name], options, context }: StartInvocation): 
   for (const link of listBrokenLinks(workspace, track))
     context.notify(`Skipped ${formatPath(link, context.cwd)}: it's a symbolic link whose target is missing.`)
   if (workspace.isShared) context.notify(describeSharedWorkspace(workspace))
-  else await setUpProject(workspace, context)
+  else setUpProject(workspace, context)
   if (options.lang) {
     const chosen = task ?? findUnfinishedTask(track, workspace)
     const file = chooseLanguage(workspace, chosen, options.lang, context.date())
@@ -73,11 +73,11 @@ export async function run({ args: [name], options, context }: StartInvocation): 
  * Sets the workspace up for Git and npm, and links it to this installation.
  * The course works without the link, so a failure is only a notice.
  */
-async function setUpProject(workspace: Workspace, { cwd, notify }: CliContext): Promise<void> {
+function setUpProject(workspace: Workspace, { cwd, notify }: CliContext): void {
   const root = findPackageRoot()
   try {
     setUpWorkspace(workspace, root)
-    if (inspectLink(workspace, root) === 'broken' && (await declareLink(workspace)))
+    if (inspectLink(workspace, root) === 'broken' && declareLink(workspace))
       notify(
         `Added the workbench to the dependencies in ${formatPath(manifestPath(workspace), cwd)}. ` +
           'If you have a lockfile, run `npm install` there to update it.',
