@@ -2,7 +2,10 @@ import type { Trace } from '../simulator/trace/trace.ts'
 import type { CheckResult, Report, RunOutcome } from './report.ts'
 
 /** The part of a report that the runs decide. The stars, the counterexample and the debrief come later. */
-export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'passedWith' | 'overBudget' | 'isStorm'>
+export type EarlyVerdict = Pick<
+  Report,
+  'verdict' | 'isStub' | 'passedWith' | 'language' | 'overBudget' | 'isStorm'
+>
 
 export type GradingStage = 'building' | 'checking-races' | 'debriefing'
 

@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { schemaFor } from '../common/schema-for.ts'
+import { languages } from '../course/track/languages.ts'
 import { maxStars } from '../course/workspace/journal.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
 import { otherRuntimes } from '../runtime/program/other-runtimes.ts'
@@ -155,6 +156,8 @@ export const reportSchema = z.object({
   isStub: z.literal(true).optional(),
   /** Set for a stub if the learner has passed the task in another language, with this Go file or `--bin` command. */
   passedWith: z.string().optional(),
+  /** The program's language. Set only in a workspace that has both. */
+  language: z.enum(languages).optional(),
   /** 0 if timing was omitted to keep the report reproducible. */
   durationMs: duration,
   /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */

@@ -13,7 +13,7 @@ export type GradedProgram = TaskSubmission & { commandLine?: string[] }
 
 /** Whether a program's attempts count as progress, and if not, why. `program` is its name in the journal. */
 export type Credit =
-  | { kind: 'counts'; workspace: Workspace; program: string | undefined }
+  | { kind: 'counts'; workspace: Workspace; program: string | undefined; isCommand: boolean }
   | { kind: 'other-script'; workspace: Workspace }
   | { kind: 'shipped' }
   | { kind: 'no-workspace' }
@@ -23,7 +23,8 @@ export function findCredit(
   { task, file, workspace: own, commandLine = [] }: GradedProgram,
   cwd: string,
 ): Credit {
-  if (own !== undefined) return { kind: 'counts', workspace: own, program: nameProgram(own, task, file) }
+  if (own !== undefined)
+    return { kind: 'counts', workspace: own, program: nameProgram(own, task, file), isCommand: false }
   const paths = [file, ...commandLine.map((word) => resolve(cwd, word.replace(/^--\w+=/, '')))]
   if (paths.some(isShipped)) return { kind: 'shipped' }
   const workspace = findWorkspace(dirname(file)) ?? locateWorkspace(cwd)
@@ -34,6 +35,7 @@ export function findCredit(
     kind: 'counts',
     workspace,
     program: isGoSource ? nameProgram(workspace, task, file) : commandLine.join(' '),
+    isCommand: !isGoSource,
   }
 }
 

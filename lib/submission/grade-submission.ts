@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
+import { getLanguage, type Language } from '../course/track/languages.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { isUntouchedStub } from '../course/track/stubs.ts'
+import { hasBothLanguages } from '../course/workspace/current-program.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import type { Workspace } from '../course/workspace/workspace.ts'
@@ -46,6 +48,7 @@ export async function gradeSubmission(
   const earlier = passed.get(task.number)
   const other = isStub && typeof earlier === 'object' && earlier.file !== file ? earlier : undefined
   const passedWith = other?.file === undefined ? other?.passedWith : relative(cwd, other.file)
+  const language = findResultLanguage(submission)
   const { keepPass, grade = grading.grade } = options
   let sources: SourceFile[] | undefined
   async function buildAndKeepSources(): Promise<BundleResult> {
@@ -61,13 +64,18 @@ export async function gradeSubmission(
     })
   try {
     const result = await grade(
-      { task, grader, file, isStub, passedWith, sandbox, now, build, ...options, ...debrief },
+      { task, grader, file, isStub, passedWith, language, sandbox, now, build, ...options, ...debrief },
       beforeDebrief,
     )
     return { ...result, sources }
   } finally {
     finished.abort()
   }
+}
+
+/** The language that a result names. It names none unless the workspace has both. */
+export function findResultLanguage({ file, workspace }: TaskSubmission): Language | undefined {
+  return workspace && hasBothLanguages(workspace) ? getLanguage(file) : undefined
 }
 
 /** A damaged attack file must not cost the learner a pass. */

@@ -18,6 +18,7 @@ import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
+import { findResultLanguage } from './grade-submission.ts'
 import { type SavedRun, savedResultSchema, savedRunSchema } from './saved-run-schemas.ts'
 import { findWorkspaceForRuns, hashBuild, hashTrace } from './saved-runs.ts'
 
@@ -48,7 +49,8 @@ export function loadLastResult(
   const saved = loadOwn(savedResultSchema, getResultKey(task.number), program, workspace)
   if (saved?.report.task !== task.number) return undefined
   // The saved path is stale if the workspace has moved.
-  return { ...saved, report: { ...saved.report, file: program.file } }
+  const language = findResultLanguage(program)
+  return { ...saved, report: { ...saved.report, file: program.file, ...(language && { language }) } }
 }
 
 /** The latest result of `other`, and then that of the current program, of which it may be a fixed copy. */

@@ -1,8 +1,9 @@
 import { catchUserError } from '../common/user-error.ts'
 import { tryRefreshTypes } from '../course/workspace/create.ts'
+import { pinProgram } from '../course/workspace/current-program.ts'
 import {
   appendEntry,
-  appendLocalPass,
+  appendLocalEntry,
   type GradingAttempt,
   readAttempts,
 } from '../course/workspace/journal.ts'
@@ -25,6 +26,8 @@ export function recordGrading(
   session: UserSession,
   trigger: GradingTrigger,
 ): void {
+  const { workspace, task, file } = submission
+  if (workspace) pinProgram(workspace, task, file, session.date())
   // A half-typed program doesn't even replace the saved result.
   if (trigger !== 'request' && result.report.verdict === 'build-error') return
   keepIfPassed(submission, result, session)
@@ -73,12 +76,15 @@ export function recordProgress(
   const attempt: GradingAttempt = { task, at: session.date(), verdict, stars, seed }
   if (credit.program !== undefined) {
     attempt.program = credit.program
+    attempt.isCommand = credit.isCommand
     attempt.isPartial = isPartlyChecked(report)
   }
   const reason = trigger === 'request' ? trigger : findGain(attempt, readAttempts(workspace, task))
   if (reason === undefined) return
   const error =
-    verdict === 'passed' && !report.isStub && catchUserError(() => appendLocalPass(workspace, attempt))
+    verdict === 'passed' &&
+    !report.isStub &&
+    catchUserError(() => appendLocalEntry(workspace, { kind: 'attempt', ...attempt }))
   if (error) session.notify(error.message)
   if (reason === 'passes-again') return
   tryRefreshTypes(workspace)

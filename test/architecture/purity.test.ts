@@ -23,7 +23,6 @@ const exceptions = [
   { path: 'lib/runtime/runner/main.ts', effect: 'exit', reason: 'it is a process entry point' },
   { path: 'lib/runtime/runner/main.ts', effect: 'clock', reason: 'heartbeats use real time' },
   { path: 'lib/course/installation/build-guard.ts', effect: 'clock', reason: 'files have real times' },
-  { path: 'lib/course/workspace/current-program.ts', effect: 'clock', reason: 'files have real times' },
   { path: 'lib/runtime/inspector/main.ts', effect: 'exit', reason: 'it is a process entry point' },
   { path: 'lib/runtime/inspector/main.ts', effect: 'console', reason: 'it logs to the debugger' },
   { path: 'lib/runtime/realm/', effect: 'randomness', reason: 'it seeds Math.random' },

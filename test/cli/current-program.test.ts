@@ -47,52 +47,33 @@ describe("a task's current program", () => {
     expect((await spawnWorkbench(['node', '1.1'], { cwd })).stderr).toContain('from the script')
   })
 
-  it('is the one that was last graded or edited', async () => {
+  it('is the one that was last graded, whichever is edited afterward', async () => {
     const { cwd, edit, grade } = await setUp()
-    edit(script, 2)
     grade(3, 'violated', '../mine/main.go')
-    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
     edit(script, 4)
-    expect(await findRow(cwd)).toMatchObject({ file: script })
-    edit('mine/main.go', 5)
     expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
-    grade(6, 'violated')
+    grade(5, 'violated')
+    edit('mine/main.go', 6)
     expect(await findRow(cwd)).toMatchObject({ file: script })
   })
 
-  it('stays when a file that another task uses is edited', async () => {
-    const { cwd, edit, grade } = await setUp()
-    grade(2, 'passed', '../mine/main.go')
-    edit(script, 3)
-    grade(4, 'passed', '../mine/main.go', '1.2')
-    edit('mine/main.go', 5)
-    expect(await findRow(cwd)).toMatchObject({ file: script })
-    expect(await findRow(cwd, '1.2')).toMatchObject({ file: 'mine/main.go' })
-  })
-
-  it('is never a --bin command, or a file that is gone', async () => {
+  it('is never a --bin command', async () => {
     const { cwd, grade } = await setUp()
     grade(2, 'passed', '../mine/main.go')
     grade(3, 'passed', 'go run main.go')
     expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
+  })
+
+  it('stops a grading if it is missing, until another is chosen', async () => {
+    const { cwd, grade } = await setUp()
+    grade(2, 'passed', '../mine/main.go')
     rmSync(join(cwd, 'mine'), { recursive: true })
+    const message = await expectUsageError('grade 1.1', 'no-file', cwd)
+    expect(message).toContain(`${join(cwd, 'mine/main.go')} doesn't exist.`)
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go', status: 'passed' })
+    expect(await runWorkbench('status', { cwd })).toMatchObject({ code: 0 })
+    await runWorkbench(/`npx workbench (start .*?)`/.exec(message)?.[1] ?? '', { cwd })
     expect(await findRow(cwd)).toMatchObject({ file: script })
-  })
-
-  it('stays when Git writes all of its programs at once', async () => {
-    const { cwd, edit, grade } = await setUp()
-    edit(script, 2)
-    grade(3, 'passed', '../mine/main.go')
-    for (const file of ['mine/main.go', script]) edit(file, 4)
-    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
-  })
-
-  it('ignores a file that is dated in the future', async () => {
-    const { cwd, edit, grade } = await setUp()
-    edit(script)
-    utimesSync(join(cwd, script), new Date('2100-01-01'), new Date('2100-01-01'))
-    grade(3, 'passed', '../mine/main.go')
-    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
   })
 
   it('is named by status, from the current folder', async () => {
@@ -152,17 +133,6 @@ describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
     expect(packages).toBe('gossip/1.1-basic-broadcast\n')
   })
 
-  it('keeps the choice when Git writes the other file again, as it was', async () => {
-    const { cwd, edit } = await setUp()
-    edit(script, 2)
-    await runWorkbench('start 1.1 --lang go', { cwd })
-    edit(goStub, 3)
-    writeFileSync(join(cwd, script), readFileSync(join(cwd, script)))
-    expect(await findRow(cwd)).toMatchObject({ file: goStub })
-    edit(script)
-    expect(await findRow(cwd)).toMatchObject({ file: script })
-  })
-
   it('restores a missing stub, but not a language whose folder was deleted', async () => {
     const { cwd } = await setUp()
     await runWorkbench('start --lang go', { cwd })
@@ -170,7 +140,9 @@ describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
     expect((await runWorkbench('start', { cwd })).stderr).toContain(`Added missing file ${join(goStub)}`)
     rmSync(join(cwd, 'gossip-workspace/go-tasks'), { recursive: true })
     expect((await runWorkbench('start', { cwd })).stderr).not.toContain('Added')
-    expect(await findRow(cwd)).toMatchObject({ file: script })
+    expect(await expectUsageError('grade 1.1', 'no-file', cwd)).toMatch(/main\.go doesn't exist.*--lang ts/s)
+    await runWorkbench('reset 1.1', { cwd })
+    expect(readdirSync(join(cwd, 'gossip-workspace/go-tasks'))).toContain('go.mod')
   })
 
   it('resets the Go stub, and never a program that is kept elsewhere', async () => {
@@ -178,8 +150,9 @@ describe.skipIf(!(await hasGoToolchain()))('start --lang', () => {
     grade(2, 'violated', '../mine/main.go')
     expect((await runWorkbench('reset 1.1', { cwd })).stdout).toContain(`Reset ${join(goStub)} to the stub.`)
     expect(readFileSync(join(cwd, 'mine/main.go'), 'utf8')).toBe('package main\n')
-    expect(await findRow(cwd)).toMatchObject({ file: goStub })
+    expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go' })
 
+    await runWorkbench('start 1.1 --lang go', { cwd })
     edit(script, 3)
     writeFileSync(join(cwd, goStub), 'package main // mine\n')
     await runWorkbench('reset 1.1', { cwd })

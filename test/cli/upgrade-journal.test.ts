@@ -1,5 +1,5 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import {
   findJournalDamage,
@@ -39,6 +39,29 @@ describe('a stored journal', () => {
     expect(syncAndReadJournal(workspace)).toMatchObject(expected)
     const firstHint = (await runWorkbench('hint 1.1', { cwd: restore('2.0.0').folder })).stdout
     expect(firstHint).toContain('Getting started')
+  })
+
+  it("from 4.0.0 has each task's last grading or choice as its program", async () => {
+    const { folder } = restore('4.0.0')
+    await runWorkbench('start', { cwd: folder })
+    const rows: { task: string; file: string; status: string }[] = await runJson('list', { cwd: folder })
+    const programs = rows.map(({ task, file, status }) => [
+      task,
+      relative(folder, file).replaceAll(sep, '/'),
+      status,
+    ])
+    expect(programs.slice(0, 6)).toEqual([
+      ['1.1', '1-naive-broadcast/1-basic-broadcast.ts', 'started'],
+      ['1.2', '1-naive-broadcast/2-tree-topology.ts', 'passed'],
+      ['1.3', '../mine/main.go', 'started'],
+      ['1.4', '../my go/main.go', 'started'],
+      ['1.5', 'go-tasks/1.5-partition-healing/main.go', 'new'],
+      ['2.1', 'go-tasks/2.1-gossip-fanout/main.go', 'new'],
+    ])
+    expect((await runWorkbench('list', { cwd: folder })).stdout).toMatch(/0\.1 .* passed \(Go\)/)
+    expect((await runWorkbench('status', { cwd: folder })).stdout).toContain('../echo ../mine/main.go')
+    expect(findJournalDamage(journalPath({ folder }))).toBeUndefined()
+    expect(readFileSync(journalPath({ folder }), 'utf8')).toBe(readStored('4.0.0', 'attempts.jsonl'))
   })
 
   it.for(['3.2.3', '3.2.2', '2.0.0'])('from %s shows its progress, and stays as it was', async (release) => {

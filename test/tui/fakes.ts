@@ -89,7 +89,8 @@ export function fakeServices(
       progress.hints = [...progress.hints, id]
     },
     watch: () => () => {},
-    watchTask: (task, ...rest) => services.watch(services.getFile(task), ...rest),
+    watchTask: (task, onChange, _onOtherSave, isUrgent) =>
+      services.watch(services.getFile(task), onChange, isUrgent),
     chooseLanguage() {},
     editorError: undefined,
     openEditor: async () => false,

@@ -22,7 +22,7 @@ import { getTaskProgress, readPracticeHistory, readProgress } from '../../course
 import { findStartingPoint } from '../../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { startWatching, watchTask } from '../../course/workspace/watch.ts'
-import { assertWorkspaceExists, type Workspace } from '../../course/workspace/workspace.ts'
+import { assertWorkspaceExists, taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../demos/compare/load.ts'
 import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
 import { runGossip } from '../../demos/fanout/gossip-run.ts'
@@ -108,7 +108,13 @@ export function createServices(
       appendEntry(workspace, { kind: 'hint', task: task.number, at: date(), level, id })
     },
     watch: startWatching,
-    watchTask: (...args) => watchTask(workspace, ...args),
+    watchTask(task, onChange, onOtherSave, isUrgent) {
+      const handleOtherSave = (file: string) => {
+        const language = findTaskLanguage(workspace, task) === 'go' ? 'ts' : 'go'
+        onOtherSave({ file, isLanguageSwitch: file === taskFilePath(workspace, task, language) })
+      }
+      return watchTask(workspace, task, onChange, handleOtherSave, isUrgent)
+    },
     editorError: editor === undefined ? noEditorMessage : undefined,
     async openEditor(file, line) {
       assertWorkspaceExists(workspace)

@@ -2,7 +2,7 @@ import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { maxSourceBytes } from '../../common/source-size.ts'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
+import { getLanguage, type Language, languages } from '../track/languages.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { getDeclarationsPath, readExerciseFile } from '../track/root.ts'
 import { isOutdatedStub, readStub } from '../track/stubs.ts'
@@ -10,7 +10,7 @@ import type { Task } from '../track/task.ts'
 import { findProgramFile } from './current-program.ts'
 import { ignoreDiskError, withDiskErrors } from './disk-error.ts'
 import { mayBeTracked } from './git.ts'
-import { listGoModuleFiles } from './go-module.ts'
+import { hasGoModule, listGoModuleFiles } from './go-module.ts'
 import { ensureFolder, findBrokenLink, isLink } from './paths.ts'
 import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
 import { markerPath, statePath, taskFilePath, type Workspace, workspaceFormat } from './workspace.ts'
@@ -54,11 +54,10 @@ export function listBrokenLinks(workspace: Workspace, track: Track): string[] {
 }
 
 function listFiles(workspace: Workspace, track: Track): TemplateFile[] {
+  const usesGo = (task: Task) => findProgramFile(workspace, task) === taskFilePath(workspace, task, 'go')
+  // A learner who deleted the whole Go module doesn't want it back.
   const isInUse = (language: Language) =>
-    language === 'ts' ||
-    allTasks(track).some(
-      (task) => findProgramFile(workspace, task) === taskFilePath(workspace, task, language),
-    )
+    language === 'ts' || (hasGoModule(workspace) && allTasks(track).some(usesGo))
   return [
     ...Object.entries(workspace.isShared ? {} : workspaceFiles).map(([file, text]) => ({
       path: join(workspace.folder, file),
@@ -119,10 +118,7 @@ function refreshTypes(workspace: Workspace): void {
   writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(getDeclarationsPath(), 'utf8'))
   writeDeclarations(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
   // Every stub points to its language's page.
-  for (const page of [
-    'node-api.md',
-    ...(existsSync(join(workspace.folder, goModuleFolder)) ? ['go-api.md'] : []),
-  ])
+  for (const page of ['node-api.md', ...(hasGoModule(workspace) ? ['go-api.md'] : [])])
     writeDeclarations(workspace, page, readExerciseFile(page))
 }
 

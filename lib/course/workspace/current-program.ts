@@ -1,72 +1,31 @@
 /*
  * A task can have several programs: its file in each language, and any Go file that the learner has graded for it. The
- * current one is whichever they last edited, graded or chose. It's derived from the journal and the files' times.
+ * current one is the one that they chose last or, until they choose, the one that has a result.
  */
-import { hash } from 'node:crypto'
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { join, relative, resolve, sep } from 'node:path'
+import { relative, resolve, sep } from 'node:path'
 import { maxSourceBytes } from '../../common/source-size.ts'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { getLanguage, goModuleFolder, type Language, languages } from '../track/languages.ts'
+import { getLanguage, type Language, languages } from '../track/languages.ts'
 import { isUntouchedStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { createNotAFileError, withDiskErrors } from './disk-error.ts'
-import { appendEntry, type JournalEntry, syncAndReadJournal } from './journal.ts'
+import { hasGoModule } from './go-module.ts'
+import { appendEntry, appendLocalEntry, type Choice, syncAndReadJournal } from './journal.ts'
 import { resolveLinks } from './paths.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 
-/** The absolute path of the task's current program. A task that isn't started uses the language that was chosen last. */
+/** The absolute path of the task's current program, which may be missing. */
 export function findProgramFile(workspace: Workspace, task: Task): string {
-  const entries = readEntries(workspace)
-  const choices = listChoices(workspace, task, entries)
-  const files = listFiles(workspace, task, choices)
-  if (files.length === 1) return taskFilePath(workspace, task)
-  const started = files.filter((file) => isStarted(file, task))
-  if (started.length === 0) {
-    const { language, at } = findChosenLanguage(workspace, entries)
-    return choices.findLast((choice) => choice.at > at)?.file ?? taskFilePath(workspace, task, language)
-  }
-  const left = entries
-    .filter((entry) => entry.kind === 'program')
-    .findLast((entry) => entry.task === task.number)?.left
-  const edits = started.map((file) => {
-    const isEdit =
-      !isCopied(file, files) && !left?.includes(hashFile(file)) && !isShared(workspace, task, file, entries)
-    return { file, at: isEdit ? readFileTime(file) : 0 }
-  })
-  return [...edits, ...choices].reduce((latest, event) => (event.at >= latest.at ? event : latest)).file
-}
-
-/** Git and `cp` write several programs at once, and an archive from another time zone can date a file in the future. */
-function isCopied(file: string, files: string[]): boolean {
-  const at = readFileTime(file)
-  const isSimultaneous = (other: string) => other !== file && Math.abs(readFileTime(other) - at) < maxCopyMs
-  return at > Date.now() + maxCopyMs || files.some(isSimultaneous)
-}
-
-/** No learner saves two programs within this time. */
-const maxCopyMs = 100
-
-function readFileTime(file: string): number {
-  return existsSync(file) ? (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) : 0
-}
-
-function hashFile(file: string): string {
-  return hash('sha256', readFileSync(file)).slice(0, 8)
-}
-
-function isStarted(file: string, task: Task): boolean {
-  // One unreadable file must not block the others.
-  return ignoreUserError(() => readEditTime(file, task)) !== undefined
-}
-
-/** Whether another task uses a file that isn't this task's own. An edit of it is probably about that task. */
-function isShared(workspace: Workspace, task: Task, file: string, entries: readonly JournalEntry[]): boolean {
-  if (findTaskFileLanguage(workspace, task, file)) return false
-  const name = nameProgram(workspace, task, file)
-  const isUsedElsewhere = (entry: JournalEntry) =>
-    'program' in entry && entry.program === name && entry.task !== task.number
-  return new RegExp(`^${goModuleFolder}/\\d+\\.\\d+-`).test(name ?? '') || entries.some(isUsedElsewhere)
+  const choices = readChoices(workspace)
+  const choice = choices.findLast((entry) => entry.task === task.number)
+  // Git can take a failed attempt out of the journal.
+  if (choice && 'verdict' in choice && choice.verdict !== 'passed') appendPin(workspace, choice)
+  if (choice) return locateProgram(workspace, task, choice.program)
+  const language = choices.findLast((entry) => entry.language)?.language ?? 'ts'
+  const preferred = taskFilePath(workspace, task, language)
+  const other = taskFilePath(workspace, task, language === 'ts' ? 'go' : 'ts')
+  return isEdited(other, task) && !isEdited(preferred, task) ? other : preferred
 }
 
 /** The language that the task's texts should use. */
@@ -74,9 +33,15 @@ export function findTaskLanguage(workspace: Workspace | undefined, task: Task): 
   return workspace ? getLanguage(findProgramFile(workspace, task)) : 'ts'
 }
 
-/** Every program that could become the current one. */
+/** Every program that could become the current one. Some may not exist. */
 export function listProgramFiles(workspace: Workspace, task: Task): string[] {
-  return listFiles(workspace, task, listChoices(workspace, task, readEntries(workspace)))
+  const own = languages.map((language) => taskFilePath(workspace, task, language))
+  const names = readChoices(workspace).flatMap((entry) => (entry.task === task.number ? [entry.program] : []))
+  return [...new Set([...own, ...names.map((name) => locateProgram(workspace, task, name))])]
+}
+
+export function hasBothLanguages(workspace: Workspace): boolean {
+  return hasGoModule(workspace) || readChoices(workspace).some(({ program }) => program !== undefined)
 }
 
 /** Makes `file` the task's current program, and `language` that of new tasks. Throws a UserError if the journal can't be written. */
@@ -88,11 +53,29 @@ export function chooseProgram(
   language?: Language,
 ): void {
   const program = nameProgram(workspace, task, file)
-  const others = listProgramFiles(workspace, task).filter(
-    (other) => resolveLinks(other) !== resolveLinks(file),
-  )
-  const left = others.filter((other) => isStarted(other, task)).map(hashFile)
-  appendEntry(workspace, { kind: 'program', task: task.number, at, program, language, left })
+  const choices = readChoices(workspace)
+  const last = choices.findLast((entry) => entry.task === task.number)
+  if (last?.order && last.program === program && language === undefined) return
+  const order = Math.max(Date.parse(at) || 0, (choices.at(-1)?.order ?? 0) + 1)
+  appendEntry(workspace, { kind: 'program', task: task.number, at, program, language, order })
+}
+
+/** Keeps an edited `file` current until the learner chooses, whatever happens to the files. Changes nothing that Git tracks. */
+export function pinProgram(workspace: Workspace, task: Task, file: string, at: string): void {
+  if (!readChoices(workspace).some((entry) => entry.task === task.number) && isEdited(file, task))
+    appendPin(workspace, { task: task.number, at, program: nameProgram(workspace, task, file) })
+}
+
+function appendPin(workspace: Workspace, { task, at, program }: Omit<Choice, 'kind'>): void {
+  ignoreUserError(() => appendLocalEntry(workspace, { kind: 'pin', task, at, program }))
+}
+
+/** The last one wins. An unreadable journal mustn't keep the learner from a verdict. Recording reports that error. */
+function readChoices(workspace: Workspace): Choice[] {
+  return (ignoreUserError(() => syncAndReadJournal(workspace)) ?? [])
+    .filter((entry) => entry.kind === 'program' || entry.kind === 'pin' || entry.kind === 'attempt')
+    .filter((entry) => entry.kind !== 'attempt' || !entry.isCommand)
+    .sort((a: Choice, b: Choice) => (a.order ?? 0) - (b.order ?? 0))
 }
 
 /** The language of the task's own file at this path, or undefined for a program that's kept elsewhere. */
@@ -112,24 +95,23 @@ export function nameProgram(workspace: Workspace, task: Task, file: string): str
   return path.replaceAll(sep, '/')
 }
 
-/** The reverse of `nameProgram`. Returns undefined for a `--bin` command, and for a program that is gone. */
-export function locateProgram(
-  workspace: Workspace,
-  task: Task,
-  name: string | undefined,
-): string | undefined {
+/** The reverse of `nameProgram`. */
+export function locateProgram(workspace: Workspace, task: Task, name: string | undefined): string {
   if (name === undefined) return taskFilePath(workspace, task)
-  if (getLanguage(name) === 'ts') return undefined
   const path = resolve(workspace.folder, name)
-  if (path === taskFilePath(workspace, task, 'go')) return hasLanguage(workspace, 'go') ? path : undefined
   // The workspace may be reached through a link, from which `..` leads somewhere else.
-  const paths = name.startsWith('..') ? [resolve(resolveLinks(workspace.folder), name), path] : [path]
-  return paths.find((candidate) => existsSync(candidate))
+  const real = name.startsWith('..') ? resolve(resolveLinks(workspace.folder), name) : path
+  return existsSync(path) && !existsSync(real) ? path : real
 }
 
 /** Whether the task's current program exists, and isn't a stub. */
 export function isTaskStarted(workspace: Workspace, task: Task): boolean {
   return readEditTime(findProgramFile(workspace, task), task) !== undefined
+}
+
+/** False for a file that can't be read, which must not block the others. */
+export function isEdited(file: string, task: Task): boolean {
+  return ignoreUserError(() => readEditTime(file, task)) !== undefined
 }
 
 /** Returns undefined if the file is missing, or is the task's stub. */
@@ -142,49 +124,4 @@ export function readEditTime(file: string, task: Task): number | undefined {
     const isStub = stats.size <= maxSourceBytes && isUntouchedStub(readFileSync(file, 'utf8'), task)
     return isStub ? undefined : stats.mtimeMs
   })
-}
-
-type Choice = { file: string; at: number }
-
-/** An unreadable journal mustn't keep the learner from a verdict. Recording reports that error. */
-function readEntries(workspace: Workspace): readonly JournalEntry[] {
-  return ignoreUserError(() => syncAndReadJournal(workspace)) ?? []
-}
-
-function listChoices(workspace: Workspace, task: Task, entries: readonly JournalEntry[]): Choice[] {
-  const lastTimes = new Map<string | undefined, number>()
-  for (const entry of entries)
-    if ((entry.kind === 'attempt' || entry.kind === 'program') && entry.task === task.number)
-      lastTimes.set(entry.program, Date.parse(entry.at) || 0)
-  return [...lastTimes]
-    .sort(([, a], [, b]) => a - b)
-    .flatMap(([name, at]) => {
-      const file = locateProgram(workspace, task, name)
-      return file === undefined ? [] : [{ file, at }]
-    })
-}
-
-function listFiles(workspace: Workspace, task: Task, choices: Choice[]): string[] {
-  const own = languages.filter((language) => hasLanguage(workspace, language))
-  return [
-    ...new Set([
-      ...own.map((language) => taskFilePath(workspace, task, language)),
-      ...choices.map(({ file }) => file),
-    ]),
-  ]
-}
-
-/** A task's own file may be missing for a while, and is then restored. Deleting the Go module gives the language up. */
-function hasLanguage(workspace: Workspace, language: Language): boolean {
-  return language === 'ts' || existsSync(join(workspace.folder, goModuleFolder))
-}
-
-function findChosenLanguage(
-  workspace: Workspace,
-  entries: readonly JournalEntry[],
-): { language: Language; at: number } {
-  for (const entry of entries.toReversed())
-    if (entry.kind === 'program' && entry.language && hasLanguage(workspace, entry.language))
-      return { language: entry.language, at: Date.parse(entry.at) }
-  return { language: 'ts', at: 0 }
 }

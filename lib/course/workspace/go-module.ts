@@ -7,6 +7,9 @@ import { UserError } from '../../common/user-error.ts'
 import { goModuleFolder } from '../track/languages.ts'
 import { readExerciseFile } from '../track/root.ts'
 import { listAncestors, resolveLinks } from './paths.ts'
+import type { Workspace } from './workspace.ts'
+
+export const hasGoModule = ({ folder }: Workspace): boolean => existsSync(join(folder, goModuleFolder))
 
 /** Throws a UserError unless this machine can build the Go stubs. */
 export function assertGoInstalled(): void {

@@ -21,8 +21,8 @@ import { writeFileAtomic } from './write-file-atomic.ts'
 
 /*
  * The journal, `attempts.jsonl`, is an append-only log of the learner's activity. They commit it, so a stash or a checkout
- * can take lines away. The local passes are a copy of its passing attempts, in a file that Git ignores. Progress is the
- * union of the two. Concurrent writers need no lock, because each append is atomic, and a repeated line counts once.
+ * can take lines away. The local passes are a copy of its passing attempts and its choices, in a file that Git ignores.
+ * Progress is their union. Concurrent writers need no lock, because each append is atomic, and a repeated line counts once.
  */
 
 /** One line of the journal. `at` is an ISO 8601 timestamp and `task` is a task number such as "1.1". */
@@ -31,18 +31,19 @@ export type JournalEntry = TaskEntry | ({ kind: 'rating'; at: string } & Rating)
 export type TaskEntry =
   | ({ kind: 'attempt' } & GradingAttempt)
   | { kind: 'hint'; task: string; at: string; level: number; id: string }
-  /** The learner made this the task's current program. `language` is set if they chose it for new tasks too. */
-  | {
-      kind: 'program'
-      task: string
-      at: string
-      program: GradingAttempt['program']
-      language?: Language | undefined
-      /** Hashes of the programs that they left. Git may write those again, which isn't an edit. */
-      left?: string[] | undefined
-    }
+  | Choice<'program'>
+  | Choice<'pin'>
   | { kind: 'solution'; task: string; at: string }
   | { kind: 'challenge'; task: string; at: string; slug: string }
+
+/** Names a task's current program. The learner chose it, or it has a result. A `pin` is never in the journal itself. */
+export type Choice<Kind = 'program' | 'pin' | 'attempt'> = Pick<GradingAttempt, 'task' | 'at' | 'program'> & {
+  kind: Kind
+  /** Set if the learner chose this language for new tasks too. */
+  language?: Language | undefined
+  /** A hybrid logical clock: the time of the learner's choice, or more if an earlier one's is as high. Absent counts as 0. */
+  order?: number | undefined
+}
 
 export type GradingAttempt = {
   task: string
@@ -52,25 +53,27 @@ export type GradingAttempt = {
   seed: number
   /** A source file's path from the workspace, or a `--bin` command. Absent for the task's TypeScript file. */
   program?: string | undefined
+  isCommand?: boolean | undefined
   /** Whether grading left out some runs or checks for that program. */
   isPartial?: boolean | undefined
 }
 
 /**
- * Durably records an entry, or throws a UserError. Also restores any local passes that the journal lacks, so that they
- * reach a clone. The file is changing anyway.
+ * Durably records an entry, or throws a UserError. Also restores any passes and choices that the journal lacks, so that
+ * they reach a clone. The file is changing anyway.
  */
 export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
   const path = journalPath(workspace)
   // Reading rejects a newer format. A device would never end.
   const journal: Log = existsSync(path) && statSync(path).isFile() ? readLog(path) : new Map()
-  const missing = listMissingPasses(readLocalPasses(workspace), journal)
+  const missing = listMissingLines(readLocalPasses(workspace), journal)
   appendLines(workspace, path, [...new Set([...missing, JSON.stringify(entry)])])
+  if (entry.kind === 'program') ignoreUserError(() => appendLocalEntry(workspace, entry))
 }
 
-/** Records a pass without changing a file that Git tracks. */
-export function appendLocalPass(workspace: Workspace, pass: GradingAttempt): void {
-  appendLines(workspace, localPassesPath(workspace), [JSON.stringify({ kind: 'attempt', ...pass })])
+/** Records an entry without changing a file that Git tracks. */
+export function appendLocalEntry(workspace: Workspace, entry: JournalEntry): void {
+  appendLines(workspace, localPassesPath(workspace), [JSON.stringify(entry)])
 }
 
 /** Flushes the lines to disk before returning. */
@@ -108,12 +111,12 @@ function assertRoomFor(workspace: Workspace, path: string, text: string): void {
 
 /**
  * Returns the journal's entries and the local passes, oldest first: a Git merge can reorder lines. Also copies the passes
- * that came from a clone or a pull, before Git can take them away.
+ * and choices that came from a clone or a pull, before Git can take them away.
  */
 export function syncAndReadJournal(workspace: Workspace): readonly JournalEntry[] {
   const journal = readLog(journalPath(workspace))
   const local = readLocalPasses(workspace)
-  const missing = listMissingPasses(journal, local)
+  const missing = listMissingLines(journal, local)
   if (missing.length > 0) ignoreUserError(() => appendLines(workspace, localPassesPath(workspace), missing))
   const entries = [...new Map([...journal, ...local]).values()]
   return entries.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at))
@@ -147,9 +150,10 @@ export function readLog(path: string): Log {
   return log
 }
 
-function listMissingPasses(source: Log, target: Log): string[] {
-  const passes = [...source].filter(([, entry]) => entry.kind === 'attempt' && entry.verdict === 'passed')
-  return passes.map(([line]) => line).filter((line) => !target.has(line))
+function listMissingLines(source: Log, target: Log): string[] {
+  const isKept = (entry: JournalEntry) =>
+    entry.kind === 'program' || (entry.kind === 'attempt' && entry.verdict === 'passed')
+  return [...source].flatMap(([line, entry]) => (isKept(entry) && !target.has(line) ? [line] : []))
 }
 
 /** The journal still works if the local passes don't. The next pass reports the problem, and so does `doctor`. */
@@ -216,6 +220,7 @@ const knownKinds: Record<JournalEntry['kind'], true> = {
   attempt: true,
   hint: true,
   program: true,
+  pin: true,
   solution: true,
   challenge: true,
   rating: true,
@@ -229,7 +234,10 @@ type WithEveryField<Entry> = Entry extends unknown ? Entry & Record<keyof Entry,
 
 /** Returns undefined for a malformed line or an unknown kind of entry. */
 function parseEntry(fields: JournalFields): WithEveryField<JournalEntry> | undefined {
-  const { kind, task, at, verdict, stars, seed, level, slug, program, isPartial } = fields
+  const { kind, task, at, verdict, stars, seed, level, slug } = fields
+  const program = typeof fields.program === 'string' ? fields.program : undefined
+  const isCommand = program === undefined ? undefined : fields.isCommand === true
+  const isPartial = program === undefined ? undefined : fields.isPartial === true
   if (!isKnownKind(kind) || typeof at !== 'string') return undefined
   if (kind === 'rating') {
     const { id, isKnown, missedPoints } = fields
@@ -240,18 +248,17 @@ function parseEntry(fields: JournalFields): WithEveryField<JournalEntry> | undef
   switch (kind) {
     case 'attempt':
       if (typeof verdict !== 'string' || !isStarCount(stars) || typeof seed !== 'number') return undefined
-      if (typeof program !== 'string')
-        return { kind, task, at, verdict, stars, seed, program: undefined, isPartial: undefined }
-      return { kind, task, at, verdict, stars, seed, program, isPartial: isPartial === true }
+      return { kind, task, at, verdict, stars, seed, program, isCommand, isPartial }
     case 'hint':
       if (!isNonNegativeInteger(level) || typeof fields.id !== 'string') return undefined
       return { kind, task, at, level, id: fields.id }
     case 'challenge':
       return typeof slug === 'string' ? { kind, task, at, slug } : undefined
+    case 'pin':
     case 'program': {
       const language = languages.find((name) => name === fields.language)
-      const left = isStringArray(fields.left) ? fields.left : undefined
-      return { kind, task, at, program: typeof program === 'string' ? program : undefined, language, left }
+      const order = isNonNegativeInteger(fields.order) ? fields.order : undefined
+      return { kind, task, at, program, language, order }
     }
     case 'solution':
       return { kind, task, at }

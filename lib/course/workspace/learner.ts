@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
+import { getLanguage, type Language } from '../track/languages.ts'
 import type { Task } from '../track/task.ts'
-import { findProgramFile, locateProgram, nameProgram, readEditTime } from './current-program.ts'
+import { findProgramFile, hasBothLanguages, nameProgram, readEditTime } from './current-program.ts'
 import { locateWorkspace } from './find.ts'
 import {
   countEarnedStars,
@@ -57,22 +58,13 @@ export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
 
 export function summarizeProgress(learner: Learner | undefined, task: Task) {
   const recorded = getTaskProgress(learner?.progress, task)
-  const { status, setback } = learner
-    ? findStanding(learner, task)
-    : { status: recorded.status, setback: undefined }
+  const standing: Standing = learner ? findStanding(learner, task) : { status: recorded.status }
   const { isPartial, challenges } = recorded
-  return { status, setback, isPartial, challenges, stars: countEarnedStars(learner?.progress, task) }
+  return { ...standing, isPartial, challenges, stars: countEarnedStars(learner?.progress, task) }
 }
 
-/** The program that was graded last, if that was a `--bin` command. */
-export function findLastCommand({ workspace, progress }: Learner, task: Task): string | undefined {
-  const name = getTaskProgress(progress, task).lastProgram
-  // A path without spaces names a source file, even one that is gone.
-  if (name === undefined || /^\S+\.go$/.test(name)) return undefined
-  return locateProgram(workspace, task, name) === undefined ? name : undefined
-}
-
-type Standing = { status: TaskProgress['status']; setback?: Setback | undefined }
+/** `language` is that of the program that passed or had the setback, if the workspace has both. */
+type Standing = Pick<TaskProgress, 'status'> & { setback?: Setback | undefined; language?: Language }
 
 /**
  * A task shows the setback of the program that the learner is working on, but another program's pass outranks it. The
@@ -81,10 +73,10 @@ type Standing = { status: TaskProgress['status']; setback?: Setback | undefined 
  */
 function findStanding(learner: Learner, task: Task): Standing {
   const { workspace } = learner
-  const { status, programs } = getTaskProgress(learner.progress, task)
+  const { status, programs, lastCommand: command } = getTaskProgress(learner.progress, task)
   const file = findProgramFile(workspace, task)
-  const command = findLastCommand(learner, task)
-  const own = programs.get(command ?? nameProgram(workspace, task, file))
+  const program = command ?? nameProgram(workspace, task, file)
+  const own = programs.get(program)
   const setback = status === 'passed' && !own?.hasPassed ? undefined : own?.setback
   const reconcile = (): Standing | undefined => {
     const isStarted = () => readEditTime(file, task) !== undefined
@@ -96,7 +88,13 @@ function findStanding(learner: Learner, task: Task): Standing {
     return undefined
   }
   // One unreadable file must not block the other tasks.
-  return ignoreUserError(reconcile) ?? { status, setback }
+  const standing = ignoreUserError(reconcile) ?? { status, setback }
+  const shown =
+    standing.setback || own?.hasPassed
+      ? { program, ...own }
+      : [...programs.values()].findLast((it) => it.hasPassed)
+  if (shown === undefined || shown.isCommand || !hasBothLanguages(workspace)) return standing
+  return { ...standing, language: getLanguage(shown.program ?? '') }
 }
 
 /** Skips the result's schema, because zod is slow to load. */

@@ -16,14 +16,17 @@ export function toSetback(verdict: string): Setback | undefined {
 }
 
 /** `setback` is set if the program's latest attempt didn't pass. An earlier pass still counts. */
-type ProgramProgress = { hasPassed: boolean; setback: Setback | undefined }
+type ProgramProgress = Pick<GradingAttempt, 'program' | 'isCommand'> & {
+  hasPassed: boolean
+  setback?: Setback | undefined
+}
 
 export type TaskProgress = {
   status: 'new' | 'started' | 'passed'
   /** By the journal's name for each program that was graded. */
   programs: ReadonlyMap<GradingAttempt['program'], ProgramProgress>
-  /** The name of the program that was graded or chosen last. */
-  lastProgram?: GradingAttempt['program']
+  /** The `--bin` command that was graded last, unless a file was graded or chosen since. */
+  lastCommand?: string | undefined
   /** Whether the task's best pass was only partly checked. */
   isPartial?: boolean
   /** Stars earned by the best passing attempt, or 0. */
@@ -80,7 +83,8 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
         challenges: [...new Set([...(before.challenges ?? []), entry.slug])],
       }
     case 'program':
-      return { ...before, lastProgram: entry.program }
+      return { ...before, lastCommand: undefined }
+    case 'pin':
     case 'solution':
       return before
   }
@@ -88,12 +92,14 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
 
 function applyAttempt(
   before: TaskProgress,
-  { program, verdict, stars, isPartial = false }: GradingAttempt,
+  { program, isCommand, verdict, stars, isPartial = false }: GradingAttempt,
 ): TaskProgress {
   const setback = toSetback(verdict)
   const programs = new Map(before.programs)
-  programs.set(program, { setback, hasPassed: !setback || before.programs.get(program)?.hasPassed === true })
-  const after = { ...before, programs, lastProgram: program, attempts: before.attempts + 1 }
+  const hasPassed = !setback || before.programs.get(program)?.hasPassed === true
+  programs.set(program, { program, isCommand, setback, hasPassed })
+  const lastCommand = isCommand ? program : undefined
+  const after = { ...before, programs, lastCommand, attempts: before.attempts + 1 }
   if (setback) return { ...after, status: before.status === 'passed' ? 'passed' : 'started' }
   const isBest = before.status !== 'passed' || stars > before.stars || (stars === before.stars && !isPartial)
   return isBest ? { ...after, status: 'passed', stars, isPartial } : after

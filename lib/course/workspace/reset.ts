@@ -6,7 +6,7 @@ import { loadTrack } from '../track/load.ts'
 import { readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { addStubs } from './create.ts'
-import { chooseProgram, findProgramFile, isTaskStarted, readEditTime } from './current-program.ts'
+import { findProgramFile, isTaskStarted, pinProgram, readEditTime } from './current-program.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -15,8 +15,8 @@ import { writeFileAtomic } from './write-file-atomic.ts'
 type Replacement = { text: string; files?: { path: string; text: string }[] }
 
 /**
- * Replaces the task's own file in `language`, and makes that its current program. First saves any edits to
- * `<file>.backup-<n>`. Doesn't affect progress, or a program that's kept elsewhere, which other tasks may use too.
+ * Replaces the task's own file in `language`. First saves any edits to `<file>.backup-<n>`. Doesn't affect progress,
+ * the learner's choice of program, or a program that's kept elsewhere, which other tasks may use too.
  */
 export function resetTask(
   workspace: Workspace,
@@ -31,14 +31,12 @@ export function resetTask(
   const siblings = language === 'go' && existsSync(folder) ? listGoSiblings(file) : []
   const edited = readEditTime(file, task) === undefined ? siblings : [file, ...siblings]
   const backups = edited.map((path) => withDiskErrors(path, () => backUpFile(path)))
-  const wasCurrent = findProgramFile(workspace, task) === file
-  if (!wasCurrent) addStubs(workspace, loadTrack(), language)
+  pinProgram(workspace, task, findProgramFile(workspace, task), at)
+  if (language === 'go' && !existsSync(file)) addStubs(workspace, loadTrack(), language)
   for (const path of siblings) withDiskErrors(path, () => rmSync(path))
   for (const other of files)
     writeFileAtomic(workspace, join(folder, other.path), other.text, { durable: true })
   writeFileAtomic(workspace, file, text, { durable: true })
-  // A stub has no time of an edit, so another program could take its place.
-  if (!wasCurrent || findProgramFile(workspace, task) !== file) chooseProgram(workspace, task, file, at)
   return { file, backups }
 }
 

@@ -3,7 +3,12 @@ import { UserError } from '../../common/user-error.ts'
 import { getLanguage } from '../track/languages.ts'
 import { findPackageRoot } from '../track/root.ts'
 import type { Task } from '../track/task.ts'
-import { findProgramFile, findTaskFileLanguage, listProgramFiles } from './current-program.ts'
+import {
+  findProgramFile,
+  findTaskFileLanguage,
+  hasBothLanguages,
+  listProgramFiles,
+} from './current-program.ts'
 import { findWorkspace, locateWorkspace, rejectLookalikes } from './find.ts'
 import { noWorkspaceMessage, type UserSession } from './learner.ts'
 import { isFolder, isInside, resolveLinks } from './paths.ts'
@@ -50,6 +55,11 @@ export function getWorkspaceSubmission(task: Task, workspace: Workspace): TaskSu
   assertWorkspaceExists(workspace)
   rejectLookalikes(workspace)
   const file = findProgramFile(workspace, task)
-  checkProgramFile(file, `Restore the stub with \`npx workbench reset ${task.number}\`.`)
+  const restore = findTaskFileLanguage(workspace, task, file)
+    ? `Restore the stub with \`npx workbench reset ${task.number}\``
+    : `It's your program for ${task.number}. Choose another with \`npx workbench grade ${task.number} --file <path>\``
+  const other = getLanguage(file) === 'go' ? 'ts' : 'go'
+  const choose = `, or switch languages with \`npx workbench start ${task.number} --lang ${other}\``
+  checkProgramFile(file, `${restore}${hasBothLanguages(workspace) ? choose : ''}.`)
   return { task, file, workspace }
 }

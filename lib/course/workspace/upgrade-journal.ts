@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs'
 import { UserError } from '../../common/user-error.ts'
+import { stateFolderName } from './workspace.ts'
 
 export type JournalFields = { [field: string]: unknown }
 
@@ -14,6 +16,12 @@ export function upgradeJournalEntry(fields: JournalFields, path: string): Journa
     throw createNewerFormatError(path)
   // Up to 2.0.0, a hint had only a level. Those hints were all rewritten, so each gets an ID that no hint has today.
   if (fields.kind === 'hint' && fields.id === undefined) return { ...fields, id: `retired-${fields.level}` }
+  // Up to 4.0.0, an attempt didn't say whether its program is a Go file or a command, such as `go run main.go`.
+  if (fields.kind === 'attempt' && typeof fields.program === 'string' && fields.isCommand === undefined) {
+    const file = path.slice(0, path.lastIndexOf(stateFolderName)) + fields.program
+    const isFile = /\.go$/.test(file) && (!/\s/.test(fields.program) || existsSync(file))
+    return { ...fields, isCommand: !isFile }
+  }
   return fields
 }
 

@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
-import { ignoreUserError } from '../../common/user-error.ts'
 import { getLanguage } from '../track/languages.ts'
+import { allTasks, loadTrack } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
-import { findProgramFile, isTaskStarted, listProgramFiles } from './current-program.ts'
+import { findProgramFile, isEdited, listProgramFiles } from './current-program.ts'
 import { ignoreDiskError } from './disk-error.ts'
 import { journalPath } from './journal.ts'
 import { listProgramSources } from './program-sources.ts'
@@ -25,35 +25,41 @@ export function startWatching(file: string, onChange: () => void, isUrgent = () 
   return pollFiles(() => listProgramSources(file), getLanguage(file) === 'go', onChange, isUrgent)
 }
 
-/** Like `startWatching`, for whichever program is the task's current one. Editing another program also counts as a change. */
+/** Like `startWatching`, for whichever program is the task's current one. `onOtherSave` gets the others' edits. */
 export function watchTask(
   workspace: Workspace,
   task: Task,
   onChange: () => void,
+  onOtherSave: (file: string) => void,
   isUrgent = () => true,
 ): () => void {
-  let file = findProgramFile(workspace, task)
-  let stopProgram = startWatching(file, onChange, isUrgent)
-  /** Returns whether another program has become the current one. */
-  function follow(): boolean {
-    const previous = file
-    file = findProgramFile(workspace, task)
-    if (file === previous) return false
-    stopProgram()
-    stopProgram = startWatching(file, onChange, isUrgent)
-    return true
+  let current: string | undefined
+  let stops: (() => void)[] = []
+  function follow(): void {
+    const file = findProgramFile(workspace, task)
+    if (file === current) return
+    current = file
+    for (const stop of stops) stop()
+    stops = listProgramFiles(workspace, task).map((path) => {
+      const onSave = () => handleSave(path)
+      return path === file
+        ? startWatching(path, onSave, isUrgent)
+        : pollFiles(() => [path], false, onSave, isUrgent)
+    })
   }
-  let files = listProgramFiles(workspace, task)
-  function handleJournalChange(): void {
-    files = listProgramFiles(workspace, task)
+  function handleSave(file: string): void {
+    // Choosing a language writes every task's stub, which isn't an edit.
+    if (file !== current && !isEdited(file, task)) return
+    const previous = current
     follow()
+    if (file === previous || file === current) onChange()
+    // A Go file that's kept elsewhere may be another task's program.
+    else if (allTasks(loadTrack()).every((it) => findProgramFile(workspace, it) !== file)) onOtherSave(file)
   }
-  const stopJournal = pollFiles(() => [journalPath(workspace)], false, handleJournalChange, isUrgent)
-  // Choosing a language writes every task's stub, which isn't an edit.
-  const handleEdit = () => follow() && ignoreUserError(() => isTaskStarted(workspace, task)) && onChange()
-  const stopOthers = pollFiles(() => files, true, handleEdit, isUrgent)
+  follow()
+  const stopJournal = pollFiles(() => [journalPath(workspace)], false, follow, isUrgent)
   return () => {
-    for (const stop of [stopProgram, stopJournal, stopOthers]) stop()
+    for (const stop of [...stops, stopJournal]) stop()
   }
 }
 

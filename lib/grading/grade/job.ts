@@ -1,3 +1,4 @@
+import type { Language } from '../../course/track/languages.ts'
 import { getLanguage } from '../../course/track/languages.ts'
 import type { Amount } from '../../course/track/limits.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
@@ -19,6 +20,8 @@ export type GradeOptions = GradingContext & {
   isStub?: boolean
   /** See `Report.passedWith`. */
   passedWith?: string | undefined
+  /** See `Report.language`. */
+  language?: Language | undefined
   /** A prebuilt bundle to use instead of building `file`. */
   bundled?: BundleResult
   /** Builds `file`, in place of `bundleProgram`. */

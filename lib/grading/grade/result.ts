@@ -35,6 +35,7 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
     task: task.number,
     slug: task.slug,
     file,
+    ...(job.language && { language: job.language }),
     programHash: hashBundle(bundled),
     ...verdict,
     fatalError: '',

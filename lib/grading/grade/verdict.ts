@@ -40,6 +40,7 @@ export async function decideVerdict(job: GradingJob, tally: Tally): Promise<Judg
   const verdict: EarlyVerdict = {
     ...(job.isStub && { isStub: true }),
     ...(job.passedWith !== undefined && { passedWith: job.passedWith }),
+    ...(job.language && { language: job.language }),
     verdict: fatalError?.verdict ?? (isViolated ? 'violated' : 'passed'),
     ...(fatalError?.isStorm && { isStorm: true }),
     ...(tally.standing === 'over-budget' && {

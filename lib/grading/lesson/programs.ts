@@ -33,7 +33,9 @@ export function listPassedPrograms(workspace: Workspace | undefined): PassedProg
             ? undefined
             : names.at(-1)
         if (passedWith === undefined) return [task.number, taskFilePath(workspace, task)]
-        return [task.number, { passedWith, file: locateProgram(workspace, task, passedWith) }]
+        const file = locateProgram(workspace, task, passedWith)
+        const isFile = !programs.get(passedWith)?.isCommand && existsSync(file)
+        return [task.number, { passedWith, file: isFile ? file : undefined }]
       }),
     )
   } catch (error) {

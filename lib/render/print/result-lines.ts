@@ -9,6 +9,7 @@ import { justify, sanitize, wrap, wrapIndented } from '../format/text.ts'
 import { formatFailureCount } from '../wording/check-wording.ts'
 import {
   formatBudgetLabel,
+  formatLanguageSuffix,
   formatStubLabel,
   formatVerdictLabel,
   getVerdictBadge,
@@ -29,7 +30,12 @@ export function renderResultLine(
   const starGlyphs =
     paint('star', symbols.star.repeat(stars)) + symbols.noStar.repeat(countStars(report) - stars)
   const right = verdict === 'passed' && countStars(report) > 0 ? `${starGlyphs} ${outcome}` : outcome
-  return justify(`${paint(tone, glyph)} ${number} ${title}`, right, width, symbols.ellipsis)
+  return justify(
+    `${paint(tone, glyph)} ${number} ${title}`,
+    right + formatLanguageSuffix(report),
+    width,
+    symbols.ellipsis,
+  )
 }
 
 export function renderResultTotals(reports: Report[], style: RenderOptions): string[] {

@@ -1,3 +1,4 @@
+import { type Language, languageNames } from '../../course/track/languages.ts'
 import type { Track } from '../../course/track/load.ts'
 import { isOptional, type Task } from '../../course/track/task.ts'
 import type { Setback } from '../../course/workspace/progress.ts'
@@ -13,6 +14,8 @@ export type TrackEntry = {
   status: TaskStatus
   setback?: Setback | undefined
   isPartial?: boolean | undefined
+  /** The language of the result, if the workspace has both. */
+  language?: Language | undefined
   stars: number
   /** The slugs of the solved challenges. */
   challenges?: string[] | undefined
@@ -84,20 +87,25 @@ export function formatAwards(
 
 /** The glyph and the tone follow the latest attempt. The label also mentions an earlier pass. */
 export function getStatusBadge(
-  { status, setback, isPartial }: Pick<TrackEntry, 'status' | 'setback' | 'isPartial'>,
+  { status, setback, isPartial, language }: Pick<TrackEntry, 'status' | 'setback' | 'isPartial' | 'language'>,
   symbols: Symbols,
 ): { label: string; glyph: string; tone: Tone } {
   const history = status === 'passed' ? 'passed, then ' : ''
-  if (setback === 'failed') return { label: `${history}failed`, glyph: symbols.failed, tone: 'bad' }
+  const suffix = language ? ` (${languageNames[language]})` : ''
+  if (setback === 'failed') return { label: `${history}failed${suffix}`, glyph: symbols.failed, tone: 'bad' }
   if (setback === 'inconclusive')
-    return { label: `${history}no verdict`, glyph: noVerdictGlyph, tone: 'warn' }
+    return { label: `${history}no verdict${suffix}`, glyph: noVerdictGlyph, tone: 'warn' }
   switch (status) {
     case 'new':
       return { label: 'new', glyph: ' ', tone: 'strong' }
     case 'started':
       return { label: 'started', glyph: symbols.empty, tone: 'warn' }
     case 'passed':
-      return { label: isPartial ? 'passed, partly checked' : 'passed', glyph: symbols.passed, tone: 'good' }
+      return {
+        label: `passed${suffix}${isPartial ? ', partly checked' : ''}`,
+        glyph: symbols.passed,
+        tone: 'good',
+      }
   }
 }
 

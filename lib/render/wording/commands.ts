@@ -24,6 +24,11 @@ export function formatFileOption(fileArg: string | undefined): string {
   return fileArg === undefined ? '' : ` --file ${quoteForShell(sanitize(fileArg))}`
 }
 
+/** The command that grades `file`, and so makes it the task's current program. */
+export function formatGradeFileCommand(command: 'grade' | 'watch', task: string, file: string): string {
+  return `npx workbench ${command} ${task}${formatFileOption(file)}`
+}
+
 export function formatExerciseCommand(
   { test: { workload, ...test }, commandLine }: NonNullable<Report['originalExercise']>,
   file: string,

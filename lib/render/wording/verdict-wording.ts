@@ -1,5 +1,6 @@
 import { formatDuration, pluralize } from '../../common/format.ts'
 import { sanitize } from '../../common/sanitize.ts'
+import { languageNames } from '../../course/track/languages.ts'
 import type { EarlyVerdict, GradingStage } from '../../report/grade-event.ts'
 import type { Report, Verdict } from '../../report/report.ts'
 import type { Tone } from '../format/paint.ts'
@@ -78,33 +79,39 @@ export const dataRaceVerdict = 'The program has a data race.'
 
 type ReportSummary = Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>
 
+/** What follows a result's label in a workspace with both languages, as in "passed (Go)". */
+export function formatLanguageSuffix({ language }: Pick<Report, 'language'>): string {
+  return language ? ` (${languageNames[language]})` : ''
+}
+
 /** A report's headline. */
 export function describeVerdict(report: ReportSummary): string {
-  const {
-    verdict,
-    checks,
-    durationMs,
-    isStub,
-    passedWith,
-    isUnsupported,
-    dataRace,
-    isStorm,
-    overBudget,
-    notes,
-  } = report
+  const { verdict, durationMs, language } = report
+  const special = describeSpecialCase(report)
+  const isTimed = !special && durationMs !== 0 && ['passed', 'violated', 'inconclusive'].includes(verdict)
+  const details = [language && languageNames[language], isTimed && formatDuration(Math.round(durationMs))]
+  const suffix = details.filter(Boolean).join(', ')
+  return (special ?? describeOutcome(report)) + (suffix && ` (${suffix})`)
+}
+
+function describeSpecialCase(report: ReportSummary): string | undefined {
+  const { isStub, passedWith, isUnsupported, dataRace } = report
   if (passedWith) return `The file is still the stub. Your pass with ${sanitize(passedWith)} still counts.`
   if (isStub) return 'Not started: the file is still the stub.'
   if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
   if (report.isDisturbed) return "No verdict: the workbench's reads changed the program's timing."
   if (report.isGoLoop) return goLoopVerdict
-  if (dataRace) return dataRaceVerdict
-  const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
+  return dataRace ? dataRaceVerdict : undefined
+}
+
+function describeOutcome(report: ReportSummary): string {
+  const { verdict, checks, isStorm, overBudget, notes } = report
   switch (verdict) {
     case 'passed':
-      return describePass(report) + duration
+      return describePass(report)
     case 'violated':
-      if (overBudget) return describeOverBudget(overBudget, notes) + duration
-      return `Not yet: ${formatFailureCount({ checks })}.${duration}`
+      if (overBudget) return describeOverBudget(overBudget, notes)
+      return `Not yet: ${formatFailureCount({ checks })}.`
     case 'build-error':
       return 'The program does not build.'
     case 'threw':
@@ -117,7 +124,7 @@ export function describeVerdict(report: ReportSummary): string {
     case 'budget-exceeded':
       return isStorm ? 'The program caused a message storm.' : 'The program exceeded a resource limit.'
     case 'inconclusive':
-      return `No verdict: a run was too heavy to finish.${duration}`
+      return 'No verdict: a run was too heavy to finish.'
   }
 }
 

@@ -4,7 +4,6 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
 import { gradeAsJson, runWorkbench } from '../../cli/in-process.ts'
 import { createCleanEnv, createDirWithWorkspace, executable } from '../../cli/workbench.ts'
-import { keys } from '../harness/keys.ts'
 import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'
 
 afterAll(killAllTerminals)
@@ -70,7 +69,7 @@ describe.skipIf(!(await hasGoToolchain()))('Go in a real terminal', () => {
     expect(terminal.screen().join('\n')).toContain('0.1 Passed')
   })
 
-  it('follows a program that was graded elsewhere, its packages, and then an edit of the stub', async () => {
+  it('follows a program that was graded elsewhere, and its packages, until L switches', async () => {
     const cwd = await createDirWithWorkspace(files)
     expect(await runWorkbench('grade 0.1 --file mine', { cwd })).toMatchObject({ code: 0 })
     const { report } = await gradeAsJson('0.1', { cwd })
@@ -84,7 +83,23 @@ describe.skipIf(!(await hasGoToolchain()))('Go in a real terminal', () => {
     )
     await terminal.waitForText('returned "wrong"')
     appendFileSync(join(cwd, 'gossip-workspace/0-warm-up/1-echo.ts'), '// edited\n')
-    await terminal.waitForText('Not written yet')
-    await terminal.pressAndWait(keys.esc, '1-echo.ts')
+    await terminal.waitForText("Your TypeScript file wasn't graded. Press L")
+    await terminal.pressAndWait('L', '1-echo.ts')
+  })
+
+  it("keeps showing Go's failure when a formatter changes the TypeScript that passed", async () => {
+    const cwd = await createDirWithWorkspace()
+    const script = join(cwd, 'gossip-workspace/0-warm-up/1-echo.ts')
+    const solution = readFileSync('solutions/0-warm-up/1-echo/solution.ts', 'utf8')
+    writeFileSync(script, solution)
+    await runWorkbench('grade 0.1', { cwd })
+    const terminal = open(cwd)
+    await terminal.waitForText('✓ passed')
+    await terminal.pressAndWait('L', /0\.1-echo.main\.go/)
+    appendFileSync(join(cwd, 'gossip-workspace/go-tasks/0.1-echo/main.go'), '// edited\n')
+    await terminal.waitForText('failed (Go)')
+    writeFileSync(script, solution.replaceAll("'", '"'))
+    await terminal.waitForText("Your TypeScript file wasn't graded. Press L")
+    expect(terminal.screen()[0]).toContain('failed (Go)')
   })
 })

@@ -3,8 +3,7 @@
 import { relative } from 'node:path'
 import { ignoreUserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
-import { chooseProgram, findProgramFile } from '../../../course/workspace/current-program.ts'
-import { resolveLinks } from '../../../course/workspace/paths.ts'
+import { chooseProgram } from '../../../course/workspace/current-program.ts'
 import type { TaskSubmission } from '../../../course/workspace/submission.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
@@ -15,10 +14,9 @@ import type { SubmissionResult } from '../../../submission/grade-submission.ts'
 import { type GradingTrigger, tryToRecord } from '../../../submission/record-grading.ts'
 import type { CliContext } from '../../process/context.ts'
 
-/** Grading a program makes it the task's current one. If the journal can't be written, recording the result says so. */
+/** Grading a program by name makes it the task's current one. If the journal can't be written, recording the result says so. */
 export function makeCurrent({ task, file, workspace }: TaskSubmission, context: CliContext): void {
-  if (workspace === undefined || resolveLinks(findProgramFile(workspace, task)) === resolveLinks(file)) return
-  ignoreUserError(() => chooseProgram(workspace, task, file, context.date()))
+  if (workspace) ignoreUserError(() => chooseProgram(workspace, task, file, context.date()))
 }
 
 /**

@@ -9,7 +9,6 @@ import { loadTrack, type Track } from '../../../course/track/load.ts'
 import { requireTasks } from '../../../course/track/resolve-task.ts'
 import { solutionFile } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { findProgramFile } from '../../../course/workspace/current-program.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
@@ -20,7 +19,7 @@ import type { Report } from '../../../report/report.ts'
 import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
 import { gradeSubmission } from '../../../submission/grade-submission.ts'
-import { announceProgram } from '../../printing/announce-program.ts'
+import { announceOtherEdits, announceProgram } from '../../printing/announce-program.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -49,14 +48,15 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
   const { options, context } = invocation
   const { seed = defaultSeed } = options
   const submissions = selectSubmissions(invocation)
-  for (const submission of submissions) makeCurrent(submission, context)
+  const unnamed = submissions.filter(({ isNamed }) => !isNamed)
+  for (const submission of submissions) if (submission.isNamed) makeCurrent(submission, context)
   const sandbox = openSandbox(context)
   if (options.watch && submissions[0]) {
     const { watchAndGrade } = await import('./watch.ts')
     return watchAndGrade(sandbox, submissions[0], seed, invocation, grade)
   }
-  if (submissions.length === 1 && options.file === undefined)
-    announceProgram(submissions[0] as TaskSubmission, context)
+  if (submissions.length === 1 && unnamed[0]) announceProgram(unnamed[0], context)
+  for (const submission of unnamed) announceOtherEdits(submission, 'grade', context)
   // By default, V8 lets the heap grow to four times its live size before it collects the traces that we're done with.
   setFlagsFromString([...jitFlags, '--heap-growing-percent=50'].join(' '))
   const reporter = createReporter(invocation)
@@ -132,7 +132,10 @@ function createReportPrinter({ options, context }: GradeInvocation, sandbox: Pro
   }
 }
 
-function selectSubmissions({ args, options, context }: GradeInvocation): TaskSubmission[] {
+/** `isNamed` is set if the command line names the file, and not only the task. */
+type Selection = TaskSubmission & { isNamed: boolean }
+
+function selectSubmissions({ args, options, context }: GradeInvocation): Selection[] {
   const tasks = selectTasks(loadTrack(), args, options.all === true, context)
   if (tasks.length !== 1 && options.file !== undefined)
     throw new UserError('one-task', '--file requires exactly one task.')
@@ -140,7 +143,7 @@ function selectSubmissions({ args, options, context }: GradeInvocation): TaskSub
     throw new UserError('one-task', '--watch requires exactly one task.')
   return tasks.map((task) => {
     const file = options.reference ? solutionFile(task) : (options.file ?? findNamedFile(task, args, context))
-    return resolveSubmission(task, file, context)
+    return { ...resolveSubmission(task, file, context), isNamed: file !== undefined }
   })
 }
 
@@ -149,8 +152,7 @@ function findNamedFile(task: Task, args: string[], { cwd }: CliContext): string 
   const path = args.find((name) => /\.(ts|go)$/i.test(name) && isPathOf(task, resolve(cwd, name)))
   const workspace = locateWorkspace(cwd)
   if (path === undefined || workspace === undefined) return undefined
-  const file = taskFilePath(workspace, task, getLanguage(path))
-  return file === findProgramFile(workspace, task) ? undefined : file
+  return taskFilePath(workspace, task, getLanguage(path))
 }
 
 function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliContext): Task[] {

@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { UserError } from '../../../common/user-error.ts'
+import { resolveLinks } from '../../../course/workspace/paths.ts'
 import {
   getWorkspaceSubmission,
   resolveSubmission,
@@ -15,7 +16,7 @@ import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import { gradeSubmission, isPassed } from '../../../submission/grade-submission.ts'
 import type { GradingTrigger } from '../../../submission/record-grading.ts'
-import { announceProgram } from '../../printing/announce-program.ts'
+import { announceOtherEdits, announceProgram, announceUngraded } from '../../printing/announce-program.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -66,6 +67,7 @@ export async function watchAndGrade(
     else resolveSubmission(task, submission.file, context)
     if (submission.file !== previous) failingPlan = undefined
     if (context.interactive || submission.file !== previous) announceProgram(submission, context)
+    if (followedWorkspace && trigger === 'request') announceOtherEdits(submission, 'watch', context)
     nameCheck = startNameCheck(submission, context)
     const result = await gradeSubmission(sandbox.reserve(saved), submission, context, {
       seed,
@@ -97,8 +99,19 @@ export async function watchAndGrade(
     if (recordError !== undefined) throw recordError
   }
 
-  const watch = (onChange: () => void) =>
-    followedWorkspace ? watchTask(followedWorkspace, task, onChange) : startWatching(first.file, onChange)
+  function noteOtherSave(file: string): void {
+    const isGraded = !followedWorkspace && resolveLinks(file) === resolveLinks(first.file)
+    if (!isGraded) announceUngraded(task, file, "changed, but wasn't graded", 'watch', context)
+  }
+  function watch(onChange: () => void): () => void {
+    if (followedWorkspace) return watchTask(followedWorkspace, task, onChange, noteOtherSave)
+    const stopOthers = first.workspace && watchTask(first.workspace, task, () => {}, noteOtherSave)
+    const stopFile = startWatching(first.file, onChange)
+    return () => {
+      stopOthers?.()
+      stopFile()
+    }
+  }
   const hasQuit = once(quit, 'abort')
   if (!context.interactive)
     context.notify(`Watching ${submission.file}. Save to regrade, or press Ctrl-C to quit.`)

@@ -7,6 +7,7 @@ import { findProgramFile, findTaskLanguage } from '../../../course/workspace/cur
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { resetTask } from '../../../course/workspace/reset.ts'
 import { formatPath } from '../../../render/format/text.ts'
+import { formatGradeFileCommand } from '../../../render/wording/commands.ts'
 import { type StartingProgram, startTaskFrom } from '../../../submission/start-from/start-from.ts'
 import type { ResetInvocation } from './command.ts'
 
@@ -30,7 +31,14 @@ export async function run({ args: [name = ''], options, context }: ResetInvocati
   const contents = from && program ? describeContents(program, from.number) : 'the stub'
   print(`Reset ${formatPath(file, cwd)} to ${contents}.`)
   for (const backup of backups) print(`Saved your version as ${formatPath(backup, cwd)}.`)
-  if (previous !== file) print(`That's now the task's program. ${formatPath(previous, cwd)} is unchanged.`)
+  const current = findProgramFile(workspace, task)
+  if (current !== file)
+    print(
+      `Your program for ${task.number} is still ${formatPath(current, cwd)}, which is unchanged.`,
+      `To switch: ${formatGradeFileCommand('grade', task.number, formatPath(file, cwd))}`,
+    )
+  else if (previous !== file)
+    print(`That's now the task's program. ${formatPath(previous, cwd)} is unchanged.`)
   return 0
 }
 

@@ -1,7 +1,7 @@
 import { UserError } from '../../../common/user-error.ts'
 import { getLanguage, languageNames, languages } from '../../../course/track/languages.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { findProgramFile, listProgramFiles } from '../../../course/workspace/current-program.ts'
+import { findProgramFile, hasBothLanguages } from '../../../course/workspace/current-program.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { highlightTypeScript } from '../../../render/format/highlight.ts'
 import { loadPassedProgram } from '../../../submission/passed-programs.ts'
@@ -31,7 +31,7 @@ export function printMine(task: Task, path: string | undefined, context: CliCont
       'unknown-file',
       `Your program for ${number} has no file "${path}". Choose from: ${paths.join(', ')}.`,
     )
-  if (listProgramFiles(workspace, task).length > 1)
+  if (hasBothLanguages(workspace))
     context.notify(
       `From your last ${languageNames[getLanguage(paths[0] ?? '')]} program that passed ${number}: ${chosen.path}`,
     )

@@ -4,12 +4,7 @@ import { listSeenHints } from '../../../course/track/next-hint.ts'
 import { readTaskHints } from '../../../course/track/task-text.ts'
 import { findProgramFile, isTaskStarted, nameProgram } from '../../../course/workspace/current-program.ts'
 import { readAttempts } from '../../../course/workspace/journal.ts'
-import {
-  buildTrackEntries,
-  findLastCommand,
-  type Learner,
-  requireLearner,
-} from '../../../course/workspace/learner.ts'
+import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import {
   formatInlineCommand,
@@ -48,11 +43,10 @@ function describeProgress(
   { cwd }: CliContext,
 ): string[] {
   const { workspace, progress } = learner
-  const { attempts, hintsSeen } = getTaskProgress(progress, task)
+  const { attempts, hintsSeen, lastCommand: command } = getTaskProgress(progress, task)
   const hints = readTaskHints(task)
   const seen = listSeenHints(hints, hintsSeen)
   const file = findProgramFile(workspace, task)
-  const command = findLastCommand(learner, task)
   const name = command ?? nameProgram(workspace, task, file)
   const last = readAttempts(workspace, task.number).findLast(({ program }) => program === name)
   // A reset makes a failure obsolete. Another program's pass doesn't.
@@ -68,7 +62,7 @@ function describeProgress(
 }
 
 function suggestNextAction({ task, status }: TrackEntry, learner: Learner): string {
-  const command = findLastCommand(learner, task)
+  const command = getTaskProgress(learner.progress, task).lastCommand
   if (command !== undefined) return `grade ${task.number} again, with ${sanitize(command)}.`
   return formatInlineCommand(`npx workbench ${status === 'new' ? 'show' : 'grade'} ${task.number}`)
 }

@@ -2,6 +2,7 @@ import { Box } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
 import { describeStatus } from '../../../render/wording/check-wording.ts'
 import {
+  formatLanguageSuffix,
   formatShortBudgetLabel,
   formatStubLabel,
   formatVerdictLabel,
@@ -42,8 +43,11 @@ const summaries: { [verdict in Verdict]?: string } = {
   threw: 'program crashed',
 }
 
-export function summarizeChecks(report: Report | undefined, { paint, symbols }: Theme): string {
-  if (!report) return 'not graded yet'
+export function summarizeChecks(report: Report | undefined, theme: Theme): string {
+  return report ? summarizeOutcome(report, theme) + formatLanguageSuffix(report) : 'not graded yet'
+}
+
+function summarizeOutcome(report: Report, { paint, symbols }: Theme): string {
   if (report.isStub) return formatStubLabel(report.passedWith)
   if (report.verdict === 'passed') return paint('good', `${symbols.passed} passed`)
   if (report.overBudget)

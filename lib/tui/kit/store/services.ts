@@ -34,6 +34,9 @@ import type { StartingProgram } from '../../../submission/start-from/start-from.
 import type { PlaygroundServices } from './playground-services.ts'
 
 /** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
+/** A program that isn't its task's current one. `isLanguageSwitch` is set if switching languages would choose it. */
+export type OtherProgram = { file: string; isLanguageSwitch: boolean }
+
 export type TuiServices = {
   track: Track
   getProgress(task: Task): TaskProgressSummary
@@ -111,8 +114,13 @@ export type TuiServices = {
   recordHint(task: Task, hint: Hint): void | Promise<void>
   /** Watches a program and its imports, less often while it isn't urgent. Returns a function that stops watching. */
   watch(file: string, onChange: () => void, isUrgent?: () => boolean): () => void
-  /** Like `watch`, for whichever program is the task's current one. */
-  watchTask(task: Task, onChange: () => void, isUrgent?: () => boolean): () => void
+  /** Like `watch`, for whichever program is the task's current one. `onOtherSave` gets the others' edits. */
+  watchTask(
+    task: Task,
+    onChange: () => void,
+    onOtherSave: (other: OtherProgram) => void,
+    isUrgent?: () => boolean,
+  ): () => void
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined
   /** Resolves when the editor exits, to whether the file changed. */

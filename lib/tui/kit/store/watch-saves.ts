@@ -1,4 +1,5 @@
 import type { Task } from '../../../course/track/task.ts'
+import type { OtherProgram } from './services.ts'
 import type { AppStore } from './store.ts'
 
 /** Longer than the gaps between keystrokes. */
@@ -8,6 +9,7 @@ type SaveListener = {
   /** `isTyping` is set if there was no pause since the last save, as when an editor saves on every keystroke. */
   onSave(isTyping: boolean): void
   onPause(): void
+  onOtherSave(other: OtherProgram): void
   /** While this returns true, the files are polled more often. */
   isUrgent?(): boolean
 }
@@ -16,7 +18,7 @@ type SaveListener = {
 export function watchSaves(
   { services, tryOrNotify }: AppStore,
   task: Task,
-  { onSave, onPause, isUrgent }: SaveListener,
+  { onSave, onPause, onOtherSave, isUrgent }: SaveListener,
 ): () => void {
   let cancelPauseTimer: (() => void) | undefined
   function handleSave(): void {
@@ -30,7 +32,7 @@ export function watchSaves(
     })
     onSave(isTyping)
   }
-  const stopWatching = tryOrNotify(() => services.watchTask(task, handleSave, isUrgent))
+  const stopWatching = tryOrNotify(() => services.watchTask(task, handleSave, onOtherSave, isUrgent))
   return () => {
     stopWatching?.()
     cancelPauseTimer?.()

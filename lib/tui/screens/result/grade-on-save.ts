@@ -1,6 +1,11 @@
 // A save starts a grading at once, in the background. This file decides when that grading replaces the result on display.
+import { getLanguage, languageNames } from '../../../course/track/languages.ts'
 import { allTasks } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
+import { formatPath } from '../../../render/format/text.ts'
+import { formatGradeFileCommand } from '../../../render/wording/commands.ts'
+import type { OtherProgram } from '../../kit/store/services.ts'
+import type { AppState } from '../../kit/store/state.ts'
 import { type AppStore, createEffect, type StoreEffect, stopOnAbort } from '../../kit/store/store.ts'
 import { watchSaves } from '../../kit/store/watch-saves.ts'
 import { hasPassed } from '../run/keys.ts'
@@ -102,6 +107,7 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
     const unwatch = watchSaves(store, task, {
       isUrgent: isOpen,
       onSave: (isTyping) => (isOpen() ? gradeSave(isTyping) : queueSave(task, store)),
+      onOtherSave: (other) => store.notify(describeOtherSave(task, other, getState())),
       onPause() {
         if (!isOpen()) return
         activity = 'paused'
@@ -142,6 +148,19 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
   )
 
   return [workspaceWatcher, handover, resultTracker, { sync }, createQueueGrader(store, grading)]
+}
+
+/** Says that a save wasn't graded, and how to switch to that program. */
+function describeOtherSave(task: Task, { file, isLanguageSwitch }: OtherProgram, state: AppState): string {
+  if (!isLanguageSwitch)
+    return `Not graded. To switch: ${formatGradeFileCommand('grade', task.number, formatPath(file, state.baseFolder))}`
+  const isOnTask =
+    taskSlot.find(state)?.task.number === task.number &&
+    (taskSlot.isOnTop(state) || resultSlot.isOnTop(state))
+  const name = languageNames[getLanguage(file)]
+  return isOnTask
+    ? `Your ${name} file wasn't graded. Press L to switch to ${name}.`
+    : `Task ${task.number}: Your ${name} file wasn't graded. To switch, press L in the task.`
 }
 
 /** The actions that make `run` the task's result. */

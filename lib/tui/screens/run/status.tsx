@@ -6,11 +6,13 @@ import { formatFailureCount, formatShrinkage } from '../../../render/wording/che
 import {
   describeEarlyVerdict,
   formatBudgetLabel,
+  formatLanguageSuffix,
   formatStubLabel,
   formatVerdictLabel,
   getVerdictBadge,
   stageLabels,
 } from '../../../render/wording/verdict-wording.ts'
+import type { Report } from '../../../report/report.ts'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { formatProgress } from '../../kit/panes/example.tsx'
 import type { ExampleState } from '../../kit/store/example-state.ts'
@@ -21,8 +23,9 @@ import type { RunState } from './state.ts'
 const spinnerFrameMs = 120
 const minLongStatusColumns = 100
 
-export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: number): string {
+export function formatStatus(run: RunState, theme: Theme, columns: number): string {
   const { outcome } = run
+  const { paint, symbols } = theme
   if (outcome.kind === 'stopped') return 'stopped'
   if (outcome.kind === 'problem') return paint('strong', formatProblemTitle(outcome.program))
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
@@ -31,9 +34,13 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
     const progress = paint('accent', `${spinner} ${describeWork(run, columns)}`)
     if (run.earlyVerdict === undefined) return progress
     const { label, tone } = describeEarlyVerdict(run.earlyVerdict)
-    return `${paint(tone, label)}${symbols.separator}${progress}`
+    return `${paint(tone, label)}${formatLanguageSuffix(run.earlyVerdict)}${symbols.separator}${progress}`
   }
-  const { verdict, stars, checks, isStub, passedWith, overBudget } = outcome.report
+  return formatVerdict(outcome.report, theme, columns) + formatLanguageSuffix(outcome.report)
+}
+
+function formatVerdict(report: Report, { paint, symbols }: Theme, columns: number): string {
+  const { verdict, stars, checks, isStub, passedWith, overBudget } = report
   if (isStub) return paint('strong', formatStubLabel(passedWith))
   if (verdict === 'passed')
     return `${paint('fresh', `${symbols.passed} passed`)} ${paint('star', symbols.star.repeat(stars))}`.trim()

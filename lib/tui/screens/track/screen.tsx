@@ -102,9 +102,9 @@ function TaskList({ track, width, isSpaced }: { track: TrackState; width: number
 
 /** Shortens the title rather than the status, because "passed, then failed" must not end at "passed". */
 function formatEntry(entry: TrackEntry, width: number, { paint, symbols }: Theme): string {
-  const { task, status, setback, isPartial } = entry
+  const { task, status, setback, isPartial, language } = entry
   const { glyph, label, tone } = getStatusBadge(entry, symbols)
-  const statusBadge = status === 'started' || setback || isPartial ? ` ${paint(tone, label)}` : ''
+  const statusBadge = status === 'started' || setback || isPartial || language ? ` ${paint(tone, label)}` : ''
   const badges = formatAwards(entry, { paint, symbols }) + statusBadge
   const name = `${paint(tone, glyph)} ${task.number} ${task.title}`
   return truncate(name, width - measureWidth(badges), symbols.ellipsis) + badges

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { reportOnInterrupt } from '../../../../cli/commands/grade/interruption.ts'
-import { noteUnrecordedPass } from '../../../../cli/commands/grade/record.ts'
+import { makeCurrent, noteUnrecordedPass } from '../../../../cli/commands/grade/record.ts'
 import { createReporter } from '../../../../cli/commands/grade/reporter.ts'
 import { showProgress } from '../../../../cli/printing/grading-progress.ts'
 import { printReport } from '../../../../cli/printing/print-report.ts'
@@ -13,10 +13,12 @@ import { resolveTask } from '../../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../../course/track/root.ts'
 import { readExecutable } from '../../../../course/workspace/file-format.ts'
 import { checkProgramFile, resolveGoMainFile } from '../../../../course/workspace/program-file.ts'
+import { resolveSubmission } from '../../../../course/workspace/submission.ts'
 import type { GradeEvent } from '../../../../report/grade-event.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
 import { emptySourceMap } from '../../../../runtime/program/source-location.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
+import { findResultLanguage } from '../../../../submission/grade-submission.ts'
 import { recordProgress } from '../../../../submission/record-grading.ts'
 import { gradeInRealTime } from '../../grading/grade-in-real-time.ts'
 import type { SpawnCommand } from '../../processes/subprocess.ts'
@@ -40,6 +42,9 @@ export async function gradeExecutable(invocation: MaelstromGradeInvocation): Pro
     ? resolveProgram(commandLine, context)
     : resolveExecutable(commandLine, context)
   if (program.warning) context.notify(describeProgramWarning(program.warning, '--file'))
+  const isFileAlone = program.kind === 'source' && commandLine.length === 1
+  const submission = isFileAlone ? resolveSubmission(task, program.file, context) : undefined
+  if (submission) makeCurrent(submission, context)
   const command = await buildCommand(program, context)
   const { seed = defaultSeed } = options
   const reporter = createReporter(invocation)
@@ -65,8 +70,10 @@ export async function gradeExecutable(invocation: MaelstromGradeInvocation): Pro
   )
   context.signal.throwIfAborted()
   unreported.forget(task.number)
-  const { report, featuredRun } = result
-  await reporter?.add(result)
+  const language = submission && findResultLanguage(submission)
+  const report = { ...result.report, ...(language && { language }) }
+  const { featuredRun } = result
+  await reporter?.add({ ...result, report })
   if (reporter === undefined) await printReport(report, featuredRun, options, context)
   else await reporter.finish()
   // Recorded last, so that the learner sees the verdict even if the disk is full.
