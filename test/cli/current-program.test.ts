@@ -70,6 +70,7 @@ describe("a task's current program", () => {
     rmSync(join(cwd, 'mine'), { recursive: true })
     const message = await expectUsageError('grade 1.1', 'no-file', cwd)
     expect(message).toContain(`${join(cwd, 'mine/main.go')} doesn't exist.`)
+    expect(await expectUsageError('reset 1.2 --from 1.1', 'no-file', cwd)).toBe(message)
     expect(await findRow(cwd)).toMatchObject({ file: 'mine/main.go', status: 'passed' })
     expect(await runWorkbench('status', { cwd })).toMatchObject({ code: 0 })
     await runWorkbench(/`npx workbench (start .*?)`/.exec(message)?.[1] ?? '', { cwd })

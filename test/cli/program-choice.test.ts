@@ -162,7 +162,7 @@ describe('after a pass in TypeScript and an edit of the Go file', () => {
     const cwd = clone()
     const { stdout, stderr } = await runWorkbench('grade 0.1', { cwd })
     expect(stderr).toContain(
-      `${join(goFile)} is edited too, but isn't graded. To switch: npx workbench grade 0.1 --file`,
+      `${join(goFile)} is edited, but isn't graded. To switch: npx workbench grade 0.1 --file`,
     )
     expect(stdout).toMatch(/Passed: all 3 checks hold\. \(TypeScript, /)
     appendFileSync(taskFilePath({ folder: cwd }, broadcast), 'syntax error')

@@ -24,7 +24,7 @@ export function announceOtherEdits(
 ): void {
   for (const other of workspace ? listProgramFiles(workspace, task) : [])
     if (other !== file && isEdited(other, task))
-      announceUngraded(task, other, "is edited too, but isn't graded", command, context)
+      announceUngraded(task, other, "is edited, but isn't graded", command, context)
 }
 
 export function announceUngraded(

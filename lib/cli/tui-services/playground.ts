@@ -7,7 +7,7 @@ import { findPackageRoot } from '../../course/track/root.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
-import { findProgramFile } from '../../course/workspace/current-program.ts'
+import { findProgramFile, hasBothLanguages } from '../../course/workspace/current-program.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { appendEntry } from '../../course/workspace/journal.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
@@ -66,8 +66,8 @@ export function createPlaygroundServices(
   return {
     async load(task, run) {
       const file = findProgramFile(workspace, task)
-      // `getWorkspaceSubmission` would report the absolute path.
-      if (existsSync(workspace.folder) && !existsSync(file))
+      // `getWorkspaceSubmission` would report the absolute path, but it says how to choose another program.
+      if (existsSync(workspace.folder) && !existsSync(file) && !hasBothLanguages(workspace))
         throw new UserError(
           'no-file',
           `${formatPath(file, cwd)} doesn't exist. Restore the stub with \`npx workbench reset ${task.number}\`.`,

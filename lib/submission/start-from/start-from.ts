@@ -5,10 +5,10 @@ import { getLanguage } from '../../course/track/languages.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { readStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
-import { findProgramFile } from '../../course/workspace/current-program.ts'
 import { getImportBase, rebaseImports } from '../../course/workspace/import-paths.ts'
 import { resolveLinks } from '../../course/workspace/paths.ts'
 import { resetTask } from '../../course/workspace/reset.ts'
+import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
@@ -34,7 +34,7 @@ export async function startTaskFrom(
   to: Task,
   at: string,
 ): Promise<ReturnType<typeof resetTask> & { program: StartingProgram }> {
-  const source = findProgramFile(workspace, from)
+  const source = getWorkspaceSubmission(from, workspace).file
   const language = getLanguage(source)
   const program = await buildStartingProgram(source, taskFilePath(workspace, to, language), from, to)
   return { ...resetTask(workspace, to, language, at, program), program }
