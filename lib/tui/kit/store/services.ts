@@ -33,10 +33,10 @@ import type { GradingTrigger } from '../../../submission/record-grading.ts'
 import type { StartingProgram } from '../../../submission/start-from/start-from.ts'
 import type { PlaygroundServices } from './playground-services.ts'
 
-/** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
 /** A program that isn't its task's current one. `isLanguageSwitch` is set if switching languages would choose it. */
 export type OtherProgram = { file: string; isLanguageSwitch: boolean }
 
+/** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
 export type TuiServices = {
   track: Track
   getProgress(task: Task): TaskProgressSummary
