@@ -42,10 +42,11 @@ export function keepInClone(folder: string, clone: string): void {
   pinWorkspace(folder)
   if (isTracked({ folder: clone }, folder)) return
   // `git clean -fdx` skips a folder that is a repository of its own. These are the parts that Git requires of one.
+  // It's bare until the learner runs `git init`, or else `git clean` in the workspace would delete every program.
   const repository = join(folder, '.git')
   if (!existsSync(repository)) {
     for (const name of ['objects', 'refs']) withDiskErrors(folder, () => ensureFolder(join(repository, name)))
-    createFile(join(repository, 'config'), '[core]\n\trepositoryformatversion = 0\n\tbare = false\n')
+    createFile(join(repository, 'config'), '[core]\n\trepositoryformatversion = 0\n\tbare = true\n')
     createFile(join(repository, 'HEAD'), 'ref: refs/heads/main\n')
   }
   // The clone's .gitignore already has the default name.

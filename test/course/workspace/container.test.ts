@@ -75,7 +75,22 @@ describe.runIf(canMount)('a clone that is mounted into a container', () => {
     const { clone, link, inside } = createHost()
     expect((await inside('PATH=/nowhere; workbench start')).code).toBe(0)
     git(clone, 'clean', '-fdx')
-    expect(git(link, 'rev-parse', '--show-toplevel').trim()).toBe(link)
+    expect(existsSync(join(link, echoFile))).toBe(true)
+  })
+
+  it('survives `git clean` in the workspace, and can still become a repository', async () => {
+    const { link, inside } = createHost()
+    await inside('workbench start; cd gossip-workspace; git clean -fdx')
+    git(link, 'init', '--quiet')
+    expect(git(link, 'status', '--porcelain')).toContain('?? 0-warm-up/')
+  })
+
+  it("protects 3.2.3's workspace from the host's start after any command", async () => {
+    const { link, inside, run } = createHost()
+    addWork(link)
+    await inside('workbench list')
+    await run(['start'])
+    expect(lstatSync(link).isDirectory()).toBe(true)
   })
 
   it.for(['dist/work', '.git/work', 'node_modules/work', '.'])('rejects --workspace %s', async (folder) => {
