@@ -129,6 +129,14 @@ describe('without a choice', () => {
     expect(findFile(cwd)).toBe(script)
   })
 
+  it('keeps an edited file that is reset, on a new machine too', async () => {
+    const { edit, run, commit, clone } = await setUp()
+    edit(goFile)
+    await run('reset 0.1')
+    commit()
+    expect(findFile(clone())).toBe(goFile)
+  })
+
   it('keeps an edited file that is reset', async () => {
     const { cwd, edit, run } = await setUp()
     edit(goFile)
