@@ -60,9 +60,13 @@ export async function main(argv: string[], entry: string): Promise<number> {
 }
 
 /** A command that needs the workspace reports any error itself. */
-function prepareWorkspace({ cwd, notify }: CliContext): void {
+function prepareWorkspace(context: CliContext): void {
+  const { cwd } = context
   const change = ignoreUserError(() => followClone(cwd))
-  if (change) notify(`This clone now uses the workspace ${change.to}. ${change.from} is unchanged.`)
+  if (change) {
+    context.openingNotice = `This clone now uses the workspace ${change.to}. ${change.from} is unchanged.`
+    context.notify(context.openingNotice)
+  }
   const workspace = ignoreUserError(() => locateWorkspace(cwd))
   if (workspace) trySetUpWorkspace(workspace, findPackageRoot())
 }

@@ -11,6 +11,8 @@ import { findTerminalObstacles, type TerminalObstacle } from './terminal-obstacl
 
 /** A command's access to the process: environment, output streams and signals. */
 export type CliContext = UserSession & {
+  /** A notice that was already printed, which the terminal UI repeats because it hides earlier output. */
+  openingNotice?: string
   env: NodeJS.ProcessEnv
   /** Whether the terminal UI can draw and read keys. */
   interactive: boolean

@@ -5,7 +5,7 @@ import type { CliContext } from '../process/context.ts'
 /** Hands the process's terminal to the UI, and resolves to the UI's exit code. */
 export function runTerminalUi(
   services: TuiServices,
-  { env, signal, releaseSignalHandlers }: CliContext,
+  { env, signal, openingNotice, releaseSignalHandlers }: CliContext,
   options: Partial<Pick<AppOptions, 'gossip' | 'inline' | 'only' | 'playground' | 'table' | 'task'>>,
 ): Promise<number> {
   const { stdin, stdout, stderr } = process
@@ -17,6 +17,7 @@ export function runTerminalUi(
     env,
     signals: process,
     inline: false,
+    notice: openingNotice,
     ...options,
   })
   // The UI handles signals itself, because it must restore the terminal first. It has to be listening by now, because

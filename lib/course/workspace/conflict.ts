@@ -1,6 +1,6 @@
 // If a clone's `gossip-workspace` doesn't lead to its workspace, the learner's editor and the grader may use different files.
 import { existsSync, globSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { UserError } from '../../common/user-error.ts'
 import { readRegularFile } from './disk-error.ts'
@@ -36,7 +36,7 @@ export function rejectStrayPrograms(stray: string, workspace: string): void {
     ...differences.slice(0, maxListedFiles),
     ...(differences.length > maxListedFiles ? [`  and ${differences.length - maxListedFiles} more`] : []),
     'Copy any work that you want into the workspace. Then set the folder aside, and restore the link:',
-    `  mv ${quoteForShell(stray)} ${quoteForShell(spare)} && npx workbench start`,
+    `  cd ${quoteForShell(dirname(stray))} && mv ${basename(stray)} ${quoteForShell(spare)} && npx workbench start`,
   ]
   throw new UserError('two-workspaces', lines.join('\n'), 3)
 }

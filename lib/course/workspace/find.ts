@@ -3,9 +3,10 @@ import { ignoreUserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../track/root.ts'
 import { findOrigin, getDefaultPlace, getLinkPath, isOwnedByLearner, type Origin } from './clone.ts'
 import { createStaleLinkError, rejectStrayPrograms } from './conflict.ts'
+import { isPinned } from './container.ts'
 import { isFolder, isLink, isRealFolder, listAncestors, resolveLinks } from './paths.ts'
 import { listRecordedPlaces, readLinkedPlace } from './place-record.ts'
-import { upgradeWorkspace } from './upgrade.ts'
+import { mayHaveBegunInClone, upgradeWorkspace } from './upgrade.ts'
 import { defaultWorkspaceName, statePath, type Workspace } from './workspace.ts'
 
 /** Returns undefined unless `folder` itself is a workspace. Throws a UserError if its format is too new. */
@@ -55,8 +56,9 @@ export function findOwnWorkspace(origin: Origin): Workspace | undefined {
   const link = getLinkPath(origin)
   const linked = recognizeWorkspace(link)
   if (origin.kind === 'folder') return linked
-  // A real folder is the clone's own, unless we know that it replaced a link.
-  const canBeOverruled = linked === undefined || isLink(link) || readLinkedPlace(origin.folder) !== undefined
+  // A real folder is the clone's own if it was created there, and the clone hasn't had a link since.
+  const isNative = linked && !isLink(link) && (isPinned(link) || mayHaveBegunInClone(linked))
+  const canBeOverruled = !isNative || readLinkedPlace(origin.folder) !== undefined
   const placed = canBeOverruled ? findPlacedWorkspace(origin.folder) : undefined
   if (linked === undefined || placed === undefined) return linked ?? placed
   const target = resolveLinks(link)

@@ -44,7 +44,7 @@ function moveOwnWorkspace(from: string, clone: Origin, chosen: string | undefine
     if ((existsSync(chosen) || isLink(chosen)) && isRealFolder(from))
       throw new UserError(
         'folder-in-use',
-        `Can't move ${from} to ${chosen}: that folder already exists. Choose a new folder, or run \`npx workbench start\` first.`,
+        `Can't move ${from} to ${chosen}: that folder already exists. Choose a new folder, or rename the first one to use the second as it is.`,
       )
     withDiskErrors(chosen, () => ensureFolder(dirname(chosen)))
   }

@@ -15,9 +15,8 @@ export function upgradeWorkspace(folder: string): Workspace | undefined {
   const workspace = { folder }
   const marker = markerPath(workspace)
   if (existsSync(marker)) {
-    // Up to 3.2.3, the marker named no format.
-    const [, format = 1] = /^format: (\d+)/m.exec(`${ignoreUserError(() => readIfExists(marker))}`) ?? []
-    if (Number(format) > workspaceFormat) throw createNewerFormatError(`The workspace ${folder}`)
+    if ((readFormat(workspace) ?? 1) > workspaceFormat)
+      throw createNewerFormatError(`The workspace ${folder}`)
     return workspace
   }
 
@@ -28,6 +27,16 @@ export function upgradeWorkspace(folder: string): Workspace | undefined {
   // They also took over any folder that had a `.workbench/`, even the home folder.
   return basename(folder) === defaultWorkspaceName ? workspace : { folder, isShared: true }
 }
+
+/** Up to 3.2.3, the marker named no format. */
+function readFormat(workspace: Workspace): number | undefined {
+  const [, format] =
+    /^format: (\d+)/m.exec(`${ignoreUserError(() => readIfExists(markerPath(workspace)))}`) ?? []
+  return format === undefined ? undefined : Number(format)
+}
+
+/** The releases that named no format also created their workspaces in the clone. */
+export const mayHaveBegunInClone = (workspace: Workspace): boolean => readFormat(workspace) === undefined
 
 function hasAttempts(workspace: Workspace): boolean {
   const path = journalPath(workspace)

@@ -26,6 +26,8 @@ import { screens } from './screens.ts'
 export type TuiSession = ReturnType<typeof createSession>
 
 export type OpeningOptions = {
+  /** Shown until the first key. */
+  notice?: string | undefined
   /** Opens this standalone result instead of the track. */
   only?: LastGradingResult | undefined
   /** Opens this task on top of the track. */
@@ -48,12 +50,31 @@ type SessionOptions = OpeningOptions &
 /** Owns the UI state, and connects it to the keyboard and to background work. */
 export function createSession(
   services: TuiServices,
-  { size, isScreenReader, only, task, table, playground, gossip, onLeave, onSuspend }: SessionOptions,
+  {
+    size,
+    isScreenReader,
+    notice = '',
+    only,
+    task,
+    table,
+    playground,
+    gossip,
+    onLeave,
+    onSuspend,
+  }: SessionOptions,
 ) {
   const { editorError, base: baseFolder } = services
   const events: SessionView['events'] = new EventEmitter()
   const unfinishedViews = new Set<symbol>()
-  let state: AppState = { stack: [], closed: {}, notice: '', size, isScreenReader, editorError, baseFolder }
+  let state: AppState = {
+    stack: [],
+    closed: {},
+    notice,
+    size,
+    isScreenReader,
+    editorError,
+    baseFolder,
+  }
   let isClosed = false
   const dispatch = (...actions: AppAction[]) => {
     if (isClosed) return

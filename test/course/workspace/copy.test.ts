@@ -10,9 +10,10 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
-import { collapseWhitespace, createCleanEnv } from '../../cli/workbench.ts'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { collapseWhitespace, createCleanEnv, executable } from '../../cli/workbench.ts'
 import { isWindows } from '../../support/platform.ts'
+import { killAllTerminals, startInTerminal } from '../../tui/harness/terminal.ts'
 import { addFiles } from '../track/exercises.ts'
 import {
   addWork,
@@ -102,6 +103,22 @@ describe.skipIf(isWindows)('a clone that moves alone', () => {
     expect(stderr).toContain(`${beside} is unchanged`)
   })
 
+  it('says in the UI that it now has another workspace', async () => {
+    const { home, moved, env } = await moveAlone()
+    addWork(join(home, 'gossip-workspace'))
+    onTestFinished(killAllTerminals)
+    const size = { columns: 80, rows: 24 }
+    const terminal = startInTerminal(
+      process.execPath,
+      [executable, 'start'],
+      size,
+      { ...createCleanEnv(), ...env },
+      moved,
+    )
+    await terminal.waitForText('of 19 passed')
+    await terminal.waitForText('This clone now uses the workspace')
+  })
+
   it('stops if the workspace is in neither place', async () => {
     const { moved, beside, run } = await moveAlone()
     renameSync(beside, `${beside}-hidden`)
@@ -146,7 +163,7 @@ describe.skipIf(isWindows)('a real folder in place of the link', () => {
       },
     ],
   ] as const)('stops every command after %s, and the advice loses nothing', async ([, file, fill]) => {
-    const { clone, link, beside, env, run } = await replaceLink(fill)
+    const { link, beside, env, run } = await replaceLink(fill)
     const before = [link, beside].map((folder) => snapshotFolder(folder))
     let message = ''
     for (const args of [['doctor'], ['grade', `gossip-workspace/${echoFile}`], ['reset', '0.1'], ['start']]) {
@@ -156,10 +173,19 @@ describe.skipIf(isWindows)('a real folder in place of the link', () => {
       message = stderr
     }
     expect([link, beside].map((folder) => snapshotFolder(folder))).toEqual(before)
-    const options = { cwd: clone, env: { ...createCleanEnv(), ...env }, stdio: 'pipe' } as const
+    const options = { cwd: link, env: { ...createCleanEnv(), ...env }, stdio: 'pipe' } as const
     execFileSync('sh', ['-c', shellPrelude + findSuggestedLine(message)], options)
     expect(snapshotFolder(`${beside}-copy`)).toEqual(before[0])
     expect(readFileSync(join(link, echoFile), 'utf8')).toBe(renderEcho())
+  })
+
+  it('stops even if the clone has no record of the link, as after 4.0.0', async () => {
+    const { clone, run } = await replaceLink((link, beside) => copy(beside, link))
+    rmSync(join(clone, '.git/.gossip-workspace.json'))
+    expect(await run(['grade', '0.1'])).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining("it's a separate folder"),
+    })
   })
 
   it('is ignored if it has no program', async () => {

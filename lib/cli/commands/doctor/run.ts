@@ -28,7 +28,11 @@ export async function run({ context }: Invocation, extra?: ExtraRequirements): P
   const report = (status: HealthStatus | undefined) => {
     if (status === undefined) return
     if (status.kind === 'error') errors++
-    context.print(...wrapIndented(`${labels[status.kind]}  `, status.text, width))
+    for (const [index, line] of status.text.split('\n').entries()) {
+      const prefix = index === 0 ? `${labels[status.kind]}  ` : ' '.repeat(8)
+      // An indented line is a path or a command to copy.
+      context.print(...(line.startsWith(' ') ? [prefix + line] : wrapIndented(prefix, line, width)))
+    }
   }
   // bin/workbench.mjs has already rejected an unsupported Node.js.
   report({ kind: 'ok', text: `Node ${process.versions.node}` })
