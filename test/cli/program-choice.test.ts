@@ -129,6 +129,17 @@ describe('without a choice', () => {
     expect(findFile(cwd)).toBe(script)
   })
 
+  it("isn't changed by a reset on a machine that hasn't seen the choice", async () => {
+    const { cwd, edit, choose, commit, clone } = await setUp()
+    edit(script)
+    commit()
+    const other = clone()
+    choose('go')
+    await runWorkbench('reset 0.1', { cwd: other })
+    appendFileSync(journalPath({ folder: cwd }), readFileSync(journalPath({ folder: other })))
+    expect(findFile(cwd)).toBe(goFile)
+  })
+
   it('keeps an edited file that is reset, on a new machine too', async () => {
     const { edit, run, commit, clone } = await setUp()
     edit(goFile)

@@ -66,6 +66,19 @@ export function pinProgram(workspace: Workspace, task: Task, file: string, at: s
     appendPin(workspace, { task: task.number, at, program: nameProgram(workspace, task, file) })
 }
 
+/** Call before an edited program becomes a stub. Unlike a pin, this reaches other machines, but any choice outranks it. */
+export function keepProgram(workspace: Workspace, task: Task, at: string): void {
+  const file = findProgramFile(workspace, task)
+  pinProgram(workspace, task, file, at)
+  if (hasBothLanguages(workspace) && isEdited(file, task))
+    appendEntry(workspace, {
+      kind: 'program',
+      task: task.number,
+      at,
+      program: nameProgram(workspace, task, file),
+    })
+}
+
 function appendPin(workspace: Workspace, { task, at, program }: Omit<Choice, 'kind'>): void {
   ignoreUserError(() => appendLocalEntry(workspace, { kind: 'pin', task, at, program }))
 }

@@ -6,15 +6,7 @@ import { loadTrack } from '../track/load.ts'
 import { readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { addStubs } from './create.ts'
-import {
-  chooseProgram,
-  findProgramFile,
-  hasBothLanguages,
-  isEdited,
-  isTaskStarted,
-  pinProgram,
-  readEditTime,
-} from './current-program.ts'
+import { findProgramFile, isTaskStarted, keepProgram, readEditTime } from './current-program.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -39,10 +31,7 @@ export function resetTask(
   const siblings = language === 'go' && existsSync(folder) ? listGoSiblings(file) : []
   const edited = readEditTime(file, task) === undefined ? siblings : [file, ...siblings]
   const backups = edited.map((path) => withDiskErrors(path, () => backUpFile(path)))
-  const current = findProgramFile(workspace, task)
-  // Once it's a stub, only a committed choice tells another machine that this is the task's program.
-  if (hasBothLanguages(workspace) && isEdited(current, task)) chooseProgram(workspace, task, current, at)
-  else pinProgram(workspace, task, current, at)
+  keepProgram(workspace, task, at)
   if (language === 'go' && !existsSync(file)) addStubs(workspace, loadTrack(), language)
   for (const path of siblings) withDiskErrors(path, () => rmSync(path))
   for (const other of files)
