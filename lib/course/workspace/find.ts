@@ -4,6 +4,7 @@ import { findPackageRoot } from '../track/root.ts'
 import { findOrigin, getDefaultPlace, getLinkPath, isOwnedByLearner, type Origin } from './clone.ts'
 import { createStaleLinkError, rejectStrayPrograms } from './conflict.ts'
 import { isPinned } from './container.ts'
+import { isTracked } from './git.ts'
 import { isFolder, isLink, isRealFolder, listAncestors, resolveLinks } from './paths.ts'
 import { listRecordedPlaces, readLinkedPlace } from './place-record.ts'
 import { mayHaveBegunInClone, upgradeWorkspace } from './upgrade.ts'
@@ -56,8 +57,9 @@ export function findOwnWorkspace(origin: Origin): Workspace | undefined {
   const link = getLinkPath(origin)
   const linked = recognizeWorkspace(link)
   if (origin.kind === 'folder') return linked
-  // A real folder is the clone's own if it was created there, and the clone hasn't had a link since.
-  const isNative = linked && !isLink(link) && (isPinned(link) || mayHaveBegunInClone(linked))
+  // A real folder is the clone's own if it was created or committed there, and the clone hasn't had a link since.
+  const isNative =
+    linked && !isLink(link) && (isPinned(link) || mayHaveBegunInClone(linked) || isTracked(origin, link))
   const canBeOverruled = !isNative || readLinkedPlace(origin.folder) !== undefined
   const placed = canBeOverruled ? findPlacedWorkspace(origin.folder) : undefined
   if (linked === undefined || placed === undefined) return linked ?? placed

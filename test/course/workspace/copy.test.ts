@@ -188,6 +188,14 @@ describe.skipIf(isWindows)('a real folder in place of the link', () => {
     })
   })
 
+  it("is the clone's own workspace if the clone tracks it", async () => {
+    const { clone, link, run } = await replaceLink((link, beside) => copy(beside, link))
+    rmSync(join(clone, '.git/.gossip-workspace.json'))
+    writeFileSync(join(link, echoFile), renderEcho('tracked'))
+    git(clone, 'add', '--force', join(link, echoFile))
+    expect((await run(['grade', '0.1'])).stdout).toContain('tracked')
+  })
+
   it('is ignored if it has no program', async () => {
     const { run } = await replaceLink((link) => addFiles(link, { '.DS_Store': '' }))
     expect((await run(['grade', '0.1'])).code).toBe(0)

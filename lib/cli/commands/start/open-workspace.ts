@@ -9,7 +9,7 @@ import {
   listPrograms,
   locateStatelessWorkspace,
 } from '../../../course/workspace/choose-folder.ts'
-import { findOrigin, getLinkPath, type Origin } from '../../../course/workspace/clone.ts'
+import { findOrigin, getDefaultPlace, getLinkPath, type Origin } from '../../../course/workspace/clone.ts'
 import { canLinkRelatively, linkFolderTo } from '../../../course/workspace/clone-link.ts'
 import {
   isLostWithContainer,
@@ -99,6 +99,9 @@ function relocate(
   for (const outcome of relocateWorkspaces(origin, current, chosen)) {
     if (outcome.kind === 'moved') {
       notify(`Moved your workspace from ${outcome.from} to ${outcome.to}, where Git and npm can't delete it.`)
+      const neighbor = getDefaultPlace(origin.folder)
+      if (outcome.to.startsWith(`${neighbor}-`) && recognizeWorkspace(neighbor))
+        notify(`Another workspace, ${neighbor}, is unchanged.`)
       if (outcome.from === currentFolder) movedTo = outcome.to
     } else if (outcome.kind === 'blocked') {
       const message = describeBlockedMove(outcome.from, outcome.obstacle)
