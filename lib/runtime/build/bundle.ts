@@ -20,6 +20,7 @@ import {
   type SourceLocation,
 } from '../program/source-location.ts'
 import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
+import { removeRestoredNames, restoreClassNames } from './class-names.ts'
 import { findEncodingError } from './encoding-error.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
@@ -114,6 +115,7 @@ async function bundleWith(
       code: header + (code?.text ?? '').replace(/^#!.*/, ''),
       sourceMap: JSON.parse(map?.text ?? '{}') as Bundle['sourceMap'],
     }
+    bundle.code = restoreClassNames(bundle)
     if (mayKeepGlobalState(bundle.code)) bundle.code = markRealms(bundle.code, 'separate')
     // esbuild percent-encodes these paths.
     bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) => decodePath(source))
@@ -132,7 +134,10 @@ async function bundleWith(
 
 /** Hashes the bundled code, which includes imports but not comments or formatting, or else the build error. */
 export function hashBundle(bundled: BundleResult): string {
-  const text = bundled.kind === 'built' ? removeRealmMark(bundled.bundle.code) : bundled.error.message
+  const text =
+    bundled.kind === 'built'
+      ? removeRestoredNames(removeRealmMark(bundled.bundle.code))
+      : bundled.error.message
   return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 
