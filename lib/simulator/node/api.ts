@@ -71,8 +71,9 @@ export interface Node<
   /**
    * Sends a fire-and-forget message. You aren't notified if it is lost; use `rpc` if you need a reply.
    *
-   * The body must be JSON: finite numbers, strings, booleans, null, arrays and plain objects. It is copied
-   * immediately, so you can modify it afterward. A body that has `in_reply_to` counts as a reply: it goes to the
+   * The body is sent as `JSON.stringify` would send it, with `toJSON` and an instance's own fields. This throws
+   * if JSON would lose data, as with `NaN`, a `Set`, a `Map`, or a class with private fields or getters. The body
+   * is copied immediately, so you can modify it afterward. A body that has `in_reply_to` counts as a reply: it goes to the
    * matching `rpc` call and never to a handler.
    */
   send<Type extends string>(dest: string, body: OutgoingRequest<Task, Own, Type>): void

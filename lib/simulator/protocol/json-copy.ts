@@ -1,3 +1,4 @@
+import { describeJsonLoss, isStrayPrototype, strayPrototypeMessage } from './json-loss.ts'
 import type { Body, Json } from './message.ts'
 
 /** `size` is the approximate size of the serialized body in bytes. */
@@ -14,6 +15,9 @@ const maxDepth = 100
 // Learner code may replace any built-in, so this module captures them early and avoids array iterators.
 const { keys, getPrototypeOf, defineProperty, prototype: objectPrototype } = Object
 const { isArray } = Array
+const { apply } = Reflect
+const { toJSON: dateToJson } = Date.prototype
+const boxPrototypes = [Number.prototype, String.prototype, Boolean.prototype]
 const sliceString = Function.prototype.call.bind(String.prototype.slice) as (
   text: string,
   from: number,
@@ -21,26 +25,28 @@ const sliceString = Function.prototype.call.bind(String.prototype.slice) as (
 ) => string
 
 /**
- * Deep-copies a body and rejects values that JSON can't represent. Undefined fields are omitted, as in
- * JSON.stringify. This is much faster than a JSON round trip or structuredClone, and throws only if a getter
- * does. Unchanged array prefixes are sliced from `previous`, an earlier copy.
+ * Deep-copies a body as a round trip through JSON would, but rejects it if that would silently lose data. This is much
+ * faster than JSON or structuredClone, and throws only if a getter or `toJSON` does. Unchanged array prefixes are sliced
+ * from `previous`, an earlier copy.
  */
 export function copyBody(
-  value: unknown,
+  original: unknown,
   sizeLimit: number,
   factory: JsonFactory = defaultJsonFactory,
   previous?: CopiedObject,
 ): CopyResult {
   const context: CopyContext = { factory, size: 0, sizeLimit }
   try {
+    const value = convert(original, '')
     if (typeof value !== 'object' || value === null || isArray(value))
       throw new CopyFailure(`a message body must be an object with a type, but got ${describeType(value)}`)
-    const body = copyObject(value as Record<string, unknown>, context, '', 0, previous) as Body
+    const body = copyObject(value as Record<string, unknown>, context, 0, previous) as Body
     if (typeof body.type !== 'string')
       throw new CopyFailure(`type must be a string, but got ${describeType(body.type)}`)
     return { kind: 'copied', body, size: context.size }
   } catch (error) {
     if (error === tooLarge) return { kind: 'too-large' }
+    if (error instanceof InvalidValue) return { kind: 'invalid', detail: describe(error) }
     if (error instanceof CopyFailure) return { kind: 'invalid', detail: error.detail }
     throw error
   }
@@ -55,41 +61,79 @@ class CopyFailure {
   }
 }
 
+/** `detail` says what the value is. Its path is built as the failure leaves each level, so that a valid body needs none. */
+class InvalidValue extends CopyFailure {
+  path = ''
+}
+
 const tooLarge = new CopyFailure('')
 
 type CopiedObject = { readonly [field: string]: Json | undefined }
 
 type CopyContext = { factory: JsonFactory; size: number; sizeLimit: number }
 
-/** Handles the values that `copyScalar` doesn't, so any number here is non-finite. */
-function copyValue(value: unknown, context: CopyContext, path: string, depth: number, previous?: Json): Json {
-  switch (typeof value) {
-    case 'number':
-      throw new CopyFailure(describeNonJson(path, `${value}`))
-    case 'boolean':
-      addSize(context, 5)
-      return value
-    case 'object':
-      if (value === null) {
-        addSize(context, 5)
-        return null
-      }
-      return isArray(value)
-        ? copyArray(value, context, path, depth, previous)
-        : copyObject(value as Record<string, unknown>, context, path, depth)
-    default:
-      throw new CopyFailure(describeNonJson(path, describeType(value)))
+type MayHaveToJson = { toJSON?: unknown }
+
+/** A `toJSON` on `Object.prototype` doesn't count, because it would replace every message. */
+function findToJson(value: unknown): ((key: string) => unknown) | undefined {
+  const { toJSON } = value as MayHaveToJson
+  if (typeof toJSON !== 'function' || toJSON === (objectPrototype as MayHaveToJson).toJSON) return undefined
+  return toJSON as (key: string) => unknown
+}
+
+/** Returns what JSON.stringify would send in place of `value`. `key` is its name or index in its parent. */
+function convert(value: unknown, key: string | number): unknown {
+  if (value === null || (typeof value !== 'object' && typeof value !== 'bigint')) return value
+  const toJson = findToJson(value)
+  if (toJson === undefined) return value
+  // The method may belong to a value that was assigned to "__proto__".
+  const prototype = getPrototypeOf(value)
+  if (prototype !== null && isStrayPrototype(prototype)) throw new InvalidValue(strayPrototypeMessage)
+  const converted: unknown = apply(toJson, value, [`${key}`])
+  if (converted === null && toJson === dateToJson)
+    throw new InvalidValue('an invalid Date, which JSON would send as null. Check how it was computed')
+  return converted
+}
+
+/** Handles the values that `copyScalar` doesn't. Returns undefined for one that JSON leaves out of an object. */
+function copyChild(
+  value: unknown,
+  key: string | number,
+  context: CopyContext,
+  depth: number,
+  previous?: Json,
+): Json | undefined {
+  try {
+    const converted = convert(value, key)
+    // An object's function is a method, but an array's can only be meant as data.
+    const isOmitted = converted === undefined || (typeof converted === 'function' && typeof key === 'string')
+    return isOmitted ? undefined : copyValue(converted, context, depth, previous)
+  } catch (error) {
+    if (error instanceof InvalidValue)
+      error.path = (typeof key === 'string' ? `.${key}` : `[${key}]`) + error.path
+    throw error
   }
 }
 
-function copyArray(
-  array: unknown[],
-  context: CopyContext,
-  path: string,
-  depth: number,
-  previous?: Json,
-): Json[] {
-  if (depth > maxDepth) throw new CopyFailure(describeNonJson(path, tooDeep))
+function copyValue(value: unknown, context: CopyContext, depth: number, previous?: Json): Json {
+  if (isArray(value)) return copyArray(value, context, depth, previous)
+  if (typeof value === 'object' && value !== null)
+    return copyObject(value as Record<string, unknown>, context, depth)
+  if (typeof value === 'boolean' || value === null) {
+    addSize(context, 5)
+    return value
+  }
+  const scalar = copyScalar(value, context)
+  if (scalar !== undefined) return scalar
+  const problem =
+    typeof value === 'number'
+      ? `${value}, which JSON would send as null. Send a finite number`
+      : `${describeType(value)}, which JSON can't represent. Send a string or a number`
+  throw new InvalidValue(problem)
+}
+
+function copyArray(array: unknown[], context: CopyContext, depth: number, previous?: Json): Json[] {
+  if (depth > maxDepth) throw new InvalidValue(tooDeep)
   // Count empty arrays too, or shared references could expand exponentially without reaching the limit.
   addSize(context, 3)
   const { length } = array
@@ -113,9 +157,10 @@ function copyArray(
       copy.push(item)
       continue
     }
-    // With the sandbox's frozen prototypes, `push` is eight times faster than assigning past the end. The path is
-    // built only on the slow branch.
-    copy.push(copyScalar(item, context) ?? copyValue(item, context, `${path}[${index}]`, depth + 1))
+    const copied = copyScalar(item, context) ?? copyChild(item, index, context, depth + 1)
+    if (copied === undefined) addSize(context, 5)
+    // With the sandbox's frozen prototypes, `push` is eight times faster than assigning past the end.
+    copy.push(copied ?? null)
   }
   return copy ?? (previous as Json[]).slice(0, length)
 }
@@ -123,14 +168,19 @@ function copyArray(
 function copyObject(
   source: Record<string, unknown>,
   context: CopyContext,
-  path: string,
   depth: number,
   previous?: CopiedObject,
-): { [key: string]: Json } {
-  if (depth > maxDepth) throw new CopyFailure(describeNonJson(path, tooDeep))
+): Json {
+  if (depth > maxDepth) throw new InvalidValue(tooDeep)
   const prototype = getPrototypeOf(source)
   if (prototype !== objectPrototype && prototype !== null) {
-    throw new CopyFailure(describeNonJson(path, describeInstance(source)))
+    if (
+      depth > 0 &&
+      (prototype === boxPrototypes[0] || prototype === boxPrototypes[1] || prototype === boxPrototypes[2])
+    )
+      return copyValue(source.valueOf(), context, depth + 1)
+    const loss = isStrayPrototype(prototype) ? strayPrototypeMessage : describeJsonLoss(prototype)
+    if (loss !== undefined) throw new InvalidValue(loss)
   }
   addSize(context, 3)
   const copy = context.factory.createObject()
@@ -140,9 +190,8 @@ function copyObject(
     const item = source[key]
     if (item === undefined) continue
     addSize(context, key.length + 3)
-    const copied =
-      copyScalar(item, context) ??
-      copyValue(item, context, path === '' ? key : `${path}.${key}`, depth + 1, previous?.[key])
+    const copied = copyScalar(item, context) ?? copyChild(item, key, context, depth + 1, previous?.[key])
+    if (copied === undefined) continue
     // An inherited property may be read-only, or a setter like `__proto__`.
     if (key in copy) defineOwnProperty(copy, key, copied)
     else copy[key] = copied
@@ -150,10 +199,11 @@ function copyObject(
   return copy
 }
 
-/** Checks whether `value` still equals an earlier copy, without copying it again. */
+/** Checks whether `value` still equals an earlier copy, without copying it again. Only `toJSON` knows what it would return. */
 export function matchesCopy(value: unknown, copy: unknown): boolean {
   if (value === copy) return true
   if (typeof value !== 'object' || value === null || typeof copy !== 'object' || copy === null) return false
+  if (findToJson(value) !== undefined) return false
   if (isArray(value)) {
     if (!isArray(copy) || value.length !== copy.length) return false
     for (let index = 0; index < value.length; index++) {
@@ -167,8 +217,10 @@ export function matchesCopy(value: unknown, copy: unknown): boolean {
   if (names.length !== keys(copy).length) return false
   for (let index = 0; index < names.length; index++) {
     const name = names[index] as string
-    if (!matchesCopy((value as Record<string, unknown>)[name], (copy as Record<string, unknown>)[name]))
-      return false
+    const item = (value as Record<string, unknown>)[name]
+    const copied = (copy as Record<string, unknown>)[name]
+    // A copy has no undefined fields, so one here stands in for a field that is gone.
+    if (item === undefined || (item !== copied && !matchesCopy(item, copied))) return false
   }
   return true
 }
@@ -200,21 +252,6 @@ export function defineOwnProperty(target: object, key: string, value: Json): voi
   } as PropertyDescriptor)
 }
 
-function describeInstance(value: object): string {
-  // `constructor` or `name` may be a getter that throws.
-  try {
-    const name = (value.constructor as { name?: unknown } | undefined)?.name
-    if (name === 'Object') return modifiedPrototypeMessage
-    return typeof name === 'string' && name !== '' ? `an instance of ${name}` : 'not a plain object'
-  } catch {
-    return 'not a plain object'
-  }
-}
-
-/** Describes an object after `object["__proto__"] = value`. */
-export const modifiedPrototypeMessage =
-  'an object with a modified prototype (for example, from assigning to the key "__proto__")'
-
 function describeType(value: unknown): string {
   switch (typeof value) {
     case 'undefined':
@@ -228,9 +265,9 @@ function describeType(value: unknown): string {
   }
 }
 
-function describeNonJson(path: string, description: string): string {
-  const subject = path === '' ? 'it' : path.length > 40 ? `${sliceString(path, 0, 40)}…` : path
-  return `${subject} is ${description}, which is not JSON-serializable`
+function describe({ path, detail }: InvalidValue): string {
+  const subject = path === '' ? 'it' : `${sliceString(path, 1, 41)}${path.length > 41 ? '…' : ''}`
+  return `${subject} is ${detail}`
 }
 
-const tooDeep = `more than ${maxDepth} levels deep (or contains itself)`
+const tooDeep = `more than ${maxDepth} levels deep, or contains itself. Send a flatter value`

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { copyBody, matchesCopy, modifiedPrototypeMessage } from '../../../lib/simulator/protocol/json-copy.ts'
+import { copyBody, matchesCopy } from '../../../lib/simulator/protocol/json-copy.ts'
 import type { Body, Json } from '../../../lib/simulator/protocol/message.ts'
 
 const sizeLimit = 1_000_000
@@ -67,6 +67,78 @@ describe('copyBody', () => {
   })
 })
 
+describe('copyBody agrees with JSON on', () => {
+  class Entry {
+    static #count = 0
+    ts = ++Entry.#count
+    beats = (other: Entry) => this.#compare(other) > 0
+    #compare = (other: Entry) => this.ts - other.ts
+    describe() {
+      return `\n#note = ${this.ts};`
+    }
+  }
+  class Tags extends Set {
+    #owner = 'n1'
+    toJSON() {
+      return [this.#owner, ...this]
+    }
+  }
+  it.each<[string, unknown]>([
+    ['an instance with methods, and no private data', new Entry()],
+    [
+      'a subclass',
+      new (class Tombstone extends Entry {
+        deleted = true
+      })(),
+    ],
+    ['toJSON on a Set with a private field', new Tags([1])],
+    [
+      "toJSON's argument",
+      { field: { toJSON: (key: string) => key }, list: [{ toJSON: (key: string) => key }] },
+    ],
+    ['toJSON that returns undefined', { field: { toJSON() {} }, list: [{ toJSON() {} }] }],
+    [
+      'toJSON that returns its object',
+      {
+        n: 1,
+        toJSON() {
+          return this
+        },
+      },
+    ],
+    ['toJSON on an array', Object.assign([1], { toJSON: () => 'list' })],
+    ['a field named toJSON', { toJSON: 1 }],
+    [
+      'an own getter',
+      {
+        get n() {
+          return 1
+        },
+      },
+    ],
+    ['a prototype of methods', Object.assign(Object.create({ merge() {} }), { n: 1 })],
+    ['a subclass of Array', class Log extends Array {}.from([1, 2])],
+    ['a Date', new Date(0)],
+    ['a Buffer', Buffer.from('ab')],
+    ['a typed array', new Uint8Array([1, 2])],
+    ['boxed values', [Object(1), Object('a'), Object(false)]],
+    ['undefined and holes in an array', Object.assign([undefined], { 2: 1 })],
+  ])('%s', (_, value) => {
+    expect(copy({ type: 'a', value })).toStrictEqual(JSON.parse(JSON.stringify({ type: 'a', value })))
+  })
+
+  it('a body that is an instance, or has toJSON', () => {
+    expect(
+      copy(
+        new (class Ping {
+          type = 'ping'
+        })(),
+      ),
+    ).toStrictEqual({ type: 'ping' })
+    expect(copy({ toJSON: () => ({ type: 'ping' }) })).toStrictEqual({ type: 'ping' })
+  })
+})
+
 describe('matchesCopy', () => {
   it('detects a mutation of the original', () => {
     const original = { type: 'a', list: [1, { n: [2] }] as unknown[], text: 'b' }
@@ -82,6 +154,9 @@ describe('matchesCopy', () => {
     ['a string replaced by a number', { n: 1 }, { n: '1' }],
     ['an object replaced by an array', [], {}],
     ['an array replaced by an object', {}, []],
+    ['a field replaced by an undefined one', { a: undefined }, { b: 1 }],
+    ['an array with toJSON', Object.assign([1], { toJSON: () => [2] }), [1]],
+    ['an object with a hidden toJSON', Object.defineProperty({}, 'toJSON', { value: () => 1 }), {}],
     ['a renamed field', { a: 1 }, { b: 1 }],
     ['a field that shadows Object.prototype', { toString: 1 }, { b: 1 }],
     ['an added field', { a: 1, b: 2 }, { a: 1 }],
@@ -92,34 +167,67 @@ describe('matchesCopy', () => {
 })
 
 describe('copyBody rejects, and reports the path of,', () => {
-  class Point {}
+  class Secret {
+    #ts = 1
+    get ts() {
+      return this.#ts
+    }
+  }
+  class Square {
+    get area() {
+      return 1
+    }
+  }
+  class Versioned {
+    toJSON() {
+      return 1
+    }
+  }
+  const assignProto = (value: unknown) => Object.setPrototypeOf({ a: 1 }, value as object)
+  const stray = 'entries is an object with a modified prototype'
   it.each<[string, unknown, string]>([
     ['NaN', { n: Number.NaN }, 'n is NaN'],
     ['Infinity', { n: { m: Number.POSITIVE_INFINITY } }, 'n.m is Infinity'],
     ['minus Infinity in an array', { n: [1, Number.NEGATIVE_INFINITY] }, 'n[1] is -Infinity'],
-    ['undefined in an array', { list: [1, undefined] }, 'list[1] is undefined'],
-    // biome-ignore lint/suspicious/noSparseArray: the hole is the test input
-    ['a sparse array', { list: [1, , 3] }, 'list[1] is undefined'],
+    ['NaN from toJSON', { n: { toJSON: () => Number.NaN } }, 'n is NaN'],
+    ['a boxed NaN', { n: Object(Number.NaN) }, 'n is NaN'],
     ['a BigInt', { n: 10n }, 'n is a BigInt'],
     ['a symbol', { deep: [[Symbol('s')]] }, 'deep[0][0] is a symbol'],
-    ['a function', { call() {} }, 'call is a function'],
-    ['a Date', { at: [{ when: new Date(0) }] }, 'at[0].when is an instance of Date'],
+    ['a function in an array', { list: [() => 1] }, 'list[0] is a function'],
+    ['an invalid Date', { at: [{ when: new Date(Number.NaN) }] }, 'at[0].when is an invalid Date'],
     ['a Map', { map: new Map() }, 'map is an instance of Map'],
-    ['a Set', { set: new Set([1]) }, 'set is an instance of Set'],
-    ['an instance of a class', { point: new Point() }, 'point is an instance of Point'],
+    [
+      'a Set',
+      { set: new Set([1]) },
+      'set is an instance of Set, and JSON would leave out its contents. Send an array',
+    ],
+    ['a subclass of Set', { set: new (class Tags extends Set {})() }, 'set is an instance of Tags'],
+    ['a Set from toJSON', { set: { toJSON: () => new Set() } }, 'set is an instance of Set'],
+    ["a Set's iterator", { set: new Set().values() }, 'set is an instance of Iterator'],
+    ['a generator', { set: (function* () {})() }, 'set is an instance of Iterator'],
     ['a promise', { later: Promise.resolve(1) }, 'later is an instance of Promise'],
-    ['a typed array', { bytes: new Uint8Array(2) }, 'bytes is an instance of Uint8Array'],
-    ['a boxed number', { n: Object(1) }, 'n is an instance of Number'],
+    ['an error', { error: new RangeError('x') }, 'error is an instance of RangeError'],
+    ['a buffer', { bytes: new ArrayBuffer(1) }, 'bytes is an instance of ArrayBuffer'],
+    ['a WeakMap', { map: new WeakMap() }, 'map is an instance of WeakMap'],
     [
-      'an object with "__proto__" set',
-      { entries: Object.setPrototypeOf({ a: 1 }, { b: 2 }) },
-      `entries is ${modifiedPrototypeMessage}`,
+      'a private field',
+      { e: new Secret() },
+      'e is an instance of Secret, and JSON would leave out its private field #ts',
     ],
     [
-      'an object with no constructor name',
-      { odd: Object.create({ constructor: 1 }) },
-      'odd is not a plain object',
+      'an inherited private field',
+      { e: new (class Sub extends Secret {})() },
+      'instance of Sub, and JSON would leave out its private',
     ],
+    [
+      'a getter of a class',
+      { e: new Square() },
+      'its getter area. Send a plain object instead, or add a toJSON method',
+    ],
+    ['"__proto__" set to an object', { entries: assignProto({ b: 2 }) }, stray],
+    ['"__proto__" set to an empty object', { entries: assignProto({}) }, stray],
+    ['"__proto__" set to an array', { entries: assignProto([]) }, stray],
+    ['"__proto__" set to an instance with toJSON', { entries: assignProto(new Versioned()) }, stray],
   ])('%s', (_, fields, expected) => {
     expect(getCopyError({ type: 'a', ...(fields as object) })).toContain(expected)
   })
@@ -142,7 +250,7 @@ describe('copyBody rejects, and reports the path of,', () => {
         throw new Error('access denied')
       },
     })
-    expect(getCopyError({ type: 'a', hostile })).toMatch(/^hostile.*plain object/)
+    expect(getCopyError({ type: 'a', hostile })).toMatch(/^hostile.*its getter constructor/)
   })
 })
 
