@@ -25,6 +25,12 @@ const slips: [code: string, expected: object][] = [
   ['const a = { neighbors: 1 }; a.neighbours = 2', { nearest: 'neighbors' }],
   ['const seen = 1; try { sen } catch {}', { nearest: 'seen', isCause: true }],
   [`const a = [${'1, '.repeat(99)}node.nodeId]`, { text: expect.stringMatching(/^.{9,120}nodeId]$/) }],
+  ['Array.prototype.sample = () => 1; [1].sampel()', { name: 'sampel' }],
+  ['Array.prototype.sample = () => 1; new Set().sample()', { name: 'sample' }],
+  ['globalThis.debug = () => 1; debgu()', { name: 'debgu' }],
+  ['const a = [1]; a.length = 0; const b = new Set().length', { name: 'length' }],
+  ["node.send(node.id, { type: 'x', neighbors: 1 }); const a = node.neighbors", { name: 'neighbors' }],
+  ["new Map().keys().join(',')", { name: 'join' }],
   // These would have thrown, or change only a log.
   ['const a = { missing }', { name: 'missing', isCause: false }],
   ['node.shout()', { name: 'shout', isCause: false }],
@@ -32,6 +38,19 @@ const slips: [code: string, expected: object][] = [
   ['helper(node)', { name: 'peer', file: expect.stringMatching(/helper\.ts$/), line: 1 }],
 ]
 const working = [
+  'Array.prototype.sample = function () { return this[0] }; node.peers.sample(); [1].sample()',
+  'Set.prototype.toJSON = function () { return [...this] }; Array.prototype.sum = () => 0',
+  "Object.defineProperty(Set.prototype, 'first', { get: () => 1 }); const a = new Set().first",
+  "Object.defineProperty(String.prototype, 'hash', { value: () => 1 }); node.id.hash()",
+  'Object.assign(Map.prototype, { bump() {} }); new Map().bump()',
+  'const proto = Array.prototype as any; proto.sample = () => 1; [1].sample()',
+  'for (const Type of [Set, Map] as any[]) Type.prototype.first = () => 1; new Set().first()',
+  "const extend = (a: any, b: string, c: any) => { a[b] = c }; extend(Set.prototype, 'pick', () => 1); new Set().pick()",
+  "Object.assign(globalThis, { debug() {} }); Object.defineProperty(globalThis, 'total', { value: 1 }); debug(total)",
+  'const all = globalThis as any; all.debug = () => {}; debug()',
+  "Object.assign(node, { gossip() {} }); node.gossip(); Reflect.set(Math, 'clamp', () => 1); Math.clamp()",
+  'const a = [1]; a.tag = 1; const f = (b: number[]) => b.tag; f(a)',
+  'Math.sumPrecise ??= () => 0; Math.sumPrecise([])',
   "class Bus extends require('events') { send() { this.emit('x') } }",
   "(new Set().union(new Set()).values() as IterableIterator<1>).toArray(); new Map().getOrInsert(1, 2); Iterator.concat(); JSON.rawJSON('1')",
   'type Message = { type: string }; const f = (message: Message) => message.topology',
@@ -57,6 +76,9 @@ const scripts = {
   'variable.mjs': 'export default () => { const seen = 1; return sen }',
   'stdio.cjs': "require('readline'); total = 1; const seen = new Set(); console.log(total, seen.lenght)",
   'global.js': "import './setup.JS'\nexport default () => total",
+  'polyfilled.js': "import 'sample'\nexport default () => [[1].sample(), sampleCount, new Set().push(1)]",
+  'node_modules/sample/index.js':
+    'Array.prototype.sample = () => 1; globalThis.sampleCount = 0; function List() {}; List.prototype.push = () => {}',
   'setup.JS': 'globalThis.total = 1',
   'working.js': toScript(`/** @typedef {{ type: string }} Message */
 const f = (/** @type {Message} */ message) => message.topology
@@ -82,7 +104,9 @@ const files = {
 }
 const folder = createTempDir(files)
 const listPaths = (named: object) =>
-  Object.keys(named).flatMap((name) => (/\.[cm]?[jt]s$/.test(name) ? join(folder, name) : []))
+  Object.keys(named).flatMap((name) =>
+    /^(?!node_modules).*\.[cm]?[jt]s$/.test(name) ? join(folder, name) : [],
+  )
 let errors: CompilerError[]
 
 beforeAll(async () => {
@@ -112,6 +136,7 @@ it.each([
   ['variable.mjs', ['sen']],
   ['stdio.cjs', ['lenght']],
   ['global.js', []],
+  ['polyfilled.js', ['push']],
   ['working.js', []],
 ])('checks the JavaScript in %s', async (name, names) => {
   expect(hasErrors(join(folder, name))).toBe(true)

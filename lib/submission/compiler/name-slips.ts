@@ -9,16 +9,20 @@ import { injectedGlobalNames, unsupportedGlobalNames } from '../../runtime/progr
 import { isStdioProgram } from '../../runtime/program/script.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import { findPackageName } from '../../runtime/program/unsupported.ts'
-import { listNameUses, type NameUse } from './name-uses.ts'
+import { isGlobalObject, isSharedObject, listNameUses, type NameUse } from './name-uses.ts'
 import type { CompilerError } from './run-compiler.ts'
 
 const variableCodes = [2304, 2552, 2662, 2663, 18004]
 const propertyCodes = [2339, 2551, 2353, 2561]
 
-/** `owner` is the type that lacks a property, and `others` are all the uses of the same name. */
+/**
+ * `owner` is the type that lacks a property, and `others` are all the uses of the same name. `targets` is the code for
+ * each object that gets the name.
+ */
 type Suspect = {
   use: NameUse
   others: NameUse[]
+  targets: string[]
   owner: string
   nearest: string | undefined
   isUnion: boolean
@@ -45,6 +49,20 @@ export function listNameSlips(
   )
   // A stdin/stdout node may declare its envelope in a file of types, which isn't in the bundle.
   if (isStdioProgram(bundle.code)) ownTypes.push('Message')
+  // The compiler also rejects the assignment that adds a property, which tells us the type of its object.
+  const isAddedToType = (name: string, owner: string) =>
+    errors.some(
+      ({ file, line, column, message }) =>
+        builtInType.test(owner) &&
+        findOwner(message) === owner &&
+        sources.some(
+          (source) =>
+            source.file === file &&
+            source.uses.some(
+              (use) => use.name === name && use.target && use.line === line && use.column === column,
+            ),
+        ),
+    )
   return errors.flatMap(({ file, line, column, code, message }): NameSlip[] => {
     const isVariable = variableCodes.includes(code)
     if (!isVariable && !propertyCodes.includes(code)) return []
@@ -53,12 +71,14 @@ export function listNameSlips(
       (other) => other.line === line && other.column === column && (other.role === 'variable') === isVariable,
     )
     if (!source || !use || !message.includes(`'${use.name}'`)) return []
-    const owner = /exist [io]n type '(.*?)'\.(?: Did|$)/m.exec(message)?.[1] ?? ''
+    const owner = findOwner(message)
     if (subclasses.includes(owner.replace(/<.*/, ''))) return []
     const nearest = findNearestName(use.name, owner, message)
     const others = sources.flatMap(({ uses }) => uses.filter(({ name }) => name === use.name))
     const isBuiltIn = builtInType.test(owner) && !ownTypes.includes(owner.replace(/<.*/, ''))
-    const suspect = { use, others, owner, nearest, isUnion: message.includes('\n'), isBuiltIn }
+    if (!isVariable && !use.isWrite && isAddedToType(use.name, owner)) return []
+    const targets = [...others.flatMap(({ target }) => target ?? []), ...listPackageTargets(bundle, use.name)]
+    const suspect = { use, others, targets, owner, nearest, isUnion: message.includes('\n'), isBuiltIn }
     const isMissing = isVariable
       ? isMissingVariable(suspect, isStdioProgram(bundle.code))
       : isMissingProperty(suspect, hasTaskTypes, declarations)
@@ -76,6 +96,26 @@ export function listNameSlips(
       },
     ]
   })
+}
+
+const findOwner = (message: string): string =>
+  /exist [io]n type '(.*?)'\.(?: Did|$)/m.exec(message)?.[1] ?? ''
+
+/** The global object and the built-in prototypes to which a package, such as a polyfill, adds `name`. */
+function listPackageTargets({ sourceMap }: Bundle, name: string): string[] {
+  return sourceMap.sources.flatMap((file, index) => {
+    const text = sourceMap.sourcesContent[index] ?? ''
+    if (!findPackageName(file) || !/\.[cm]?js$/.test(file) || !text.includes(name)) return []
+    return listNameUses(text)
+      .flatMap((use) => (use.name === name && use.target) || [])
+      .filter((target) => isGlobalObject(target) || findBuiltInClass(target))
+  })
+}
+
+/** "Set" for `Set.prototype`. */
+function findBuiltInClass(target: string): string | undefined {
+  const name = /^(\w+)\.prototype$/.exec(target)?.[1]
+  return name !== undefined && name in globalThis ? name : undefined
 }
 
 const maxCodeLength = 120
@@ -113,9 +153,9 @@ function listSources({ file, sourceMap }: Bundle) {
 
 const nodeJsNames = [...injectedGlobalNames, ...unsupportedGlobalNames, 'require', 'module', 'exports']
 
-function isMissingVariable({ use: { name }, others }: Suspect, isSloppyMode: boolean): boolean {
+function isMissingVariable({ use: { name }, others, targets }: Suspect, isSloppyMode: boolean): boolean {
   // The sandbox either has a Node.js global, or explains that it doesn't.
-  if (name in globalThis || nodeJsNames.includes(name)) return false
+  if (name in globalThis || nodeJsNames.includes(name) || targets.some(isGlobalObject)) return false
   const mayBeIntended = others.some(({ role, object = '', isWrite, isGuarded }) => {
     if (role !== 'variable') return isWrite && /\bglobal(This)?\b/.test(object)
     const createsGlobal = isWrite && isSloppyMode
@@ -133,7 +173,14 @@ const timerMethods = ['ref', 'unref', 'hasRef', 'refresh']
 
 function isMissingProperty(suspect: Suspect, hasTaskTypes: boolean, declarations: string): boolean {
   const { use, others, owner, nearest, isUnion } = suspect
-  if (use.isGuarded || opaqueType.test(owner) || isUnion || existsInNodeJs(suspect)) return false
+  if (
+    use.isGuarded ||
+    opaqueType.test(owner) ||
+    isUnion ||
+    existsInNodeJs(suspect) ||
+    isAddedToPrototype(suspect)
+  )
+    return false
   // An extra property is harmless, unless it was meant to be another one.
   if (use.isWrite)
     return (
@@ -142,12 +189,22 @@ function isMissingProperty(suspect: Suspect, hasTaskTypes: boolean, declarations
     )
   const writes = others.filter(({ role, isWrite }) => isWrite && role !== 'variable')
   // `this.id = node.id` gives `node` no property, but `(node as any).id = 1` does.
+  if (suspect.targets.includes(use.object ?? '')) return false
   if (suspect.isBuiltIn) return !writes.some(({ object }) => object?.includes(use.object ?? ''))
   if (protocolFields.includes(use.name)) return false
   const request = hasTaskTypes ? /^\{ type: "(\w+)"; msg_id\?/.exec(owner)?.[1] : undefined
   if (request !== undefined) return !writes.some(({ messageType = request }) => messageType === request)
   // The learner's own type may leave out a field that a client sends.
   return writes.length === 0 && !listFields(declarations).includes(use.name)
+}
+
+/** A method of `Array.prototype` is still missing from a Set. For other types, we don't know what they inherit. */
+function isAddedToPrototype({ owner, isBuiltIn, targets }: Suspect): boolean {
+  const type = owner.endsWith('[]') ? 'Array' : owner.replace(/<.*/, '')
+  return targets.some((target) => {
+    if (!isSharedObject(target) || isGlobalObject(target)) return false
+    return !isBuiltIn || [undefined, 'Object', type].includes(findBuiltInClass(target))
+  })
 }
 
 /** Our declarations cover only the common parts of the sandbox's globals. */
