@@ -1,55 +1,131 @@
-import EventEmitter from 'events'
-import { type AbortOptions, rejectOnAbort } from './abort.ts'
+import BaseEmitter from 'events'
+import { type AbortOptions, checkNotAborted, rejectOnAbort } from './abort.ts'
+import { host } from './host.ts'
 
-// The `events` package, plus `on` and the `signal` option, which it lacks.
-export { EventEmitter }
+type Listener = (...args: unknown[]) => void
+type Source = BaseEmitter | EventTarget
+type IteratorOptions = AbortOptions & { close?: string[]; highWaterMark?: number; lowWaterMark?: number }
 
-const { once } = EventEmitter
+function rejectCapturing(isOn: unknown): void {
+  if (isOn) host.rejectFeature("EventEmitter's `captureRejections` option")
+}
+
+/** The `events` package, extended where it differs from Node.js. It isn't a class, because streams `call` it. */
+export const EventEmitter = function EventEmitter(
+  this: BaseEmitter,
+  options?: { captureRejections?: boolean },
+) {
+  rejectCapturing(options?.captureRejections)
+  Reflect.apply(BaseEmitter, this, [])
+} as unknown as typeof BaseEmitter
+export type EventEmitter = BaseEmitter
+
+Object.defineProperties(EventEmitter, {
+  ...Object.getOwnPropertyDescriptors(BaseEmitter),
+  name: { value: 'EventEmitter' },
+  captureRejections: { get: () => false, set: rejectCapturing },
+})
 Object.assign(EventEmitter, {
+  EventEmitter,
   on,
+  once,
   captureRejectionSymbol: Symbol.for('nodejs.rejection'),
-  once: (emitter: EventEmitter, name: string, options?: AbortOptions) =>
-    options?.signal === undefined ? once(emitter, name) : takeFirst(on(emitter, name, options)),
 })
 
-async function takeFirst(events: AsyncIterable<unknown>): Promise<unknown> {
-  for await (const event of events) return event
+const { listenerCount } = BaseEmitter.prototype
+Object.assign(BaseEmitter.prototype, {
+  constructor: EventEmitter,
+  listenerCount(this: BaseEmitter, name: string, listener?: Listener): number {
+    if (!listener) return listenerCount.call(this, name)
+    return this.rawListeners(name).filter(
+      (raw) => raw === listener || Reflect.get(raw, 'listener') === listener,
+    ).length
+  },
+})
+
+/** Adds the listeners, and one that passes an emitter's error or the abort to `fail`. Returns a function that removes them. */
+function listen(
+  source: Source,
+  named: [name: string, listener: Listener][],
+  options: AbortOptions,
+  fail: Listener,
+): () => void {
+  checkNotAborted(options)
+  const isEmitter = 'on' in source
+  const listeners = new Map<string, Listener>(isEmitter ? [['error', fail], ...named] : named)
+  for (const [name, listener] of listeners) {
+    if (isEmitter) source.on(name, listener)
+    else source.addEventListener(name, listener)
+  }
+  const ignoreAbort = rejectOnAbort(options, fail)
+  return () => {
+    ignoreAbort()
+    for (const [name, listener] of listeners) {
+      if (isEmitter) source.removeListener(name, listener)
+      else source.removeEventListener(name, listener)
+    }
+  }
+}
+
+function once(source: Source, name: string, options: AbortOptions = {}): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const onEvent: Listener = (...args) => {
+      stop()
+      resolve(args)
+    }
+    const stop = listen(source, [[name, onEvent]], options, (error) => {
+      stop()
+      reject(error)
+    })
+  })
 }
 
 /** Listens from now on, and queues events until they're consumed. The events named in `close` end the iteration. */
 export function on(
-  emitter: EventEmitter,
+  source: Source,
   name: string,
-  options: AbortOptions & { close?: string[] } = {},
-): AsyncGenerator<unknown[]> {
-  const queue: ({ kind: 'event'; args: unknown[] } | { kind: 'error'; error: unknown } | { kind: 'end' })[] =
-    []
-  let wake = () => {}
-  const enqueue = (item: (typeof queue)[number]) => {
-    queue.push(item)
+  options: IteratorOptions = {},
+): AsyncIterableIterator<unknown[]> {
+  for (const option of ['highWaterMark', 'lowWaterMark'] as const)
+    if (options[option] !== undefined) host.rejectFeature(`the \`${option}\` option of events.on`)
+  const events: unknown[][] = []
+  const errors: unknown[] = []
+  let isClosed = false
+  let change = Promise.withResolvers<void>()
+  const wake = () => {
+    change.resolve()
+    change = Promise.withResolvers()
+  }
+  const onEvent: Listener = (...args) => {
+    events.push(args)
     wake()
   }
-  const fail = (error: unknown) => enqueue({ kind: 'error', error })
-  const listeners = new Map<string, (...args: unknown[]) => void>([['error', fail]])
-  listeners.set(name, (...args) => enqueue({ kind: 'event', args }))
-  for (const event of options.close ?? []) listeners.set(event, () => enqueue({ kind: 'end' }))
-  for (const [event, listener] of listeners) emitter.on(event, listener)
-  const ignoreAbort = rejectOnAbort(options, fail)
-  return (async function* () {
-    try {
-      for (;;) {
-        const item = queue.shift()
-        if (item === undefined)
-          await new Promise<void>((resolve) => {
-            wake = resolve
-          })
-        else if (item.kind === 'event') yield item.args
-        else if (item.kind === 'error') throw item.error
-        else return
-      }
-    } finally {
-      ignoreAbort()
-      for (const [event, listener] of listeners) emitter.off(event, listener)
-    }
-  })()
+  const close = () => {
+    isClosed = true
+    stop()
+    wake()
+  }
+  const fail = (error: unknown) => {
+    errors.push(error)
+    close()
+  }
+  const closers = (options.close ?? []).map((event): [string, Listener] => [event, close])
+  const stop = listen(source, [[name, onEvent], ...closers], options, fail)
+  return {
+    async next() {
+      while (events.length === 0 && !isClosed) await change.promise
+      const value = events.shift()
+      if (value !== undefined) return { value, done: false }
+      if (errors.length > 0) throw errors.pop()
+      return { value: undefined, done: true }
+    },
+    async return() {
+      close()
+      return { value: undefined, done: true }
+    },
+    throw: fail as never,
+    [Symbol.asyncIterator]() {
+      return this
+    },
+  }
 }

@@ -13,6 +13,18 @@ export { loadModule } from './modules.ts'
 
 // Entry point of the Node.js shim. It's bundled into one script and evaluated for each node incarnation.
 
+let programProcess: NodeJS.EventEmitter | undefined
+
+/** The event through which the program would handle an uncaught error. The simulator always ends the run instead. */
+export function findErrorListener(isRejection: boolean): string | undefined {
+  const events = isRejection ? ['unhandledRejection', 'uncaughtException'] : ['uncaughtException']
+  return events.find((event) => programProcess?.listenerCount(event))
+}
+
+/** JSON may contain these characters as they are, but readline ends a line at them. */
+const escapeLineSeparators = (json: string): string =>
+  json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
+
 /** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */
 export function run(
   program: ProgramFactory,
@@ -45,11 +57,12 @@ export function run(
     },
   })
   const { input, output, globals } = nodeJs
+  programProcess = nodeJs.process
   const writeLine = (line: string, type: string) => {
     activity = getHandlerLabel(type)
     if (input.isClosed)
       port.fail({ message: `${port.id} closed stdin while messages were still arriving` }, protocolViolation)
-    else runGuarded(() => input.push(`${line}\n`))
+    else runGuarded(() => input.push(`${escapeLineSeparators(line)}\n`))
   }
   const describeSilence = () => {
     if (!input.hasReader) return ". It isn't reading stdin"

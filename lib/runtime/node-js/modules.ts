@@ -1,38 +1,12 @@
 import { formatParts, type Inspector } from '../realm/inspector.ts'
-import { type AbortOptions, createEventClasses, rejectOnAbort } from './abort.ts'
+import { addMissingMethods } from '../realm/missing-methods.ts'
+import { createEventClasses } from './abort.ts'
 import { createBufferModule, createStringDecoderModule } from './buffer.ts'
 import { crypto } from './crypto.ts'
 import { EventEmitter } from './events.ts'
+import { fileURLToPath, pathToFileURL } from './file-urls.ts'
 import { host, loadPackage } from './host.ts'
-
-const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate }
-
-const waitFor = (schedule: (wake: () => void) => unknown, value?: unknown, options: AbortOptions = {}) =>
-  new Promise((resolve, reject) => {
-    const timer = schedule(() => {
-      ignoreAbort()
-      resolve(value)
-    })
-    const ignoreAbort = rejectOnAbort(options, (error) => {
-      timers.clearTimeout(timer as number)
-      reject(error)
-    })
-  })
-
-const sleep = (ms?: number, value?: unknown, options?: AbortOptions) =>
-  waitFor((wake) => timers.setTimeout(wake, ms), value, options)
-
-const timersPromises = {
-  setTimeout: sleep,
-  setImmediate: (value?: unknown, options?: AbortOptions) => waitFor(timers.setImmediate, value, options),
-  async *setInterval(ms?: number, value?: unknown, options?: AbortOptions) {
-    for (;;) yield await sleep(ms, value, options)
-  },
-  scheduler: {
-    wait: (ms?: number, options?: AbortOptions) => sleep(ms, undefined, options),
-    yield: () => waitFor(timers.setImmediate),
-  },
-}
+import { timers, timersPromises } from './timers.ts'
 
 /** The names that Node's own modules export, separated by spaces. The build supplies them. */
 declare const nodeJsExports: { [module: string]: { functions: string; values: string } }
@@ -44,15 +18,15 @@ export const moduleFactories: { [name: string]: () => object } = {
   buffer: createBufferModule,
   crypto: () => crypto,
   events: () => EventEmitter,
-  path: () => loadPackage('path-browserify'),
+  path: createPathModule,
   perf_hooks: () => ({ performance }),
   stream: () => Reflect.get(loadPackage('readable-stream'), 'Stream'),
   'stream/promises': () => Reflect.get(loadModule('stream'), 'promises'),
   string_decoder: createStringDecoderModule,
   timers: () => ({ ...timers, promises: timersPromises }),
   'timers/promises': () => timersPromises,
-  url: () => addLazyExports(url, 'whatwg-url', ['URL', 'URLSearchParams']),
-  util: () => addLazyExports(util, 'util', ['callbackify', 'debuglog', 'deprecate', 'inherits', 'types']),
+  url: () => addLazyExports({ fileURLToPath, pathToFileURL }, 'whatwg-url', ['URL', 'URLSearchParams']),
+  util: () => addLazyExports(util, 'util', ['callbackify', 'debuglog', 'deprecate', 'inherits']),
   // Programs reach these classes through globals. readable-stream imports them under this name.
   'abort-controller': createEventClasses,
 }
@@ -69,13 +43,10 @@ export function loadModule(name: string): object {
 function rejectMissingExports(name: string, exports: object): object {
   const { functions = '', values = '' } = nodeJsExports[name] ?? {}
   const findMissing = (keys: string) => keys.split(' ').filter((key) => key !== '' && !(key in exports))
-  const createStub = (key: string) =>
-    // Not an arrow function, because it may stand for a class.
-    function unsupported() {
-      host.rejectFeature(`${name}.${key}`)
-    }
-  for (const key of findMissing(functions)) Reflect.set(exports, key, createStub(key))
-  for (const key of findMissing(values)) defineLazily(exports, key, createStub(key))
+  const missing = findMissing(functions).join(' ')
+  if (missing !== '') addMissingMethods(exports, name, missing, host.rejectFeature)
+  for (const key of findMissing(values))
+    defineLazily(exports, key, () => host.rejectFeature(`${name}.${key}`))
   return exports
 }
 
@@ -84,31 +55,58 @@ function addLazyExports(exports: object, source: 'whatwg-url' | 'util', keys: st
   return exports
 }
 
-function defineLazily(object: object, key: string, get: () => unknown): void {
+export function defineLazily(object: object, key: string, get: () => unknown): void {
   const set = (value: unknown) => Object.defineProperty(object, key, { value, writable: true })
   Object.defineProperty(object, key, { get, set, configurable: true })
 }
 
-const url = {
-  fileURLToPath: (address: string | URL) => decodeURIComponent(`${address}`.replace('file://', '')),
-  pathToFileURL: (name: string) => new URL(name, 'file:///'),
+function createPathModule(): object {
+  const path = loadPackage('path-browserify')
+  // The package has null here.
+  Reflect.deleteProperty(path, 'win32')
+  return path
 }
 
 type Task = (...args: unknown[]) => unknown
 
+const inspect = (...args: Parameters<Inspector['inspect']>): string => host.getInspector().inspect(...args)
+inspect.custom = Symbol.for('nodejs.util.inspect.custom')
+// A realm's nodes share the library, so they can't have its settings.
+for (const key of ['colors', 'defaultOptions', 'replDefaults', 'styles']) {
+  const reject = () => host.rejectFeature(`util.inspect.${key}`)
+  Object.defineProperty(inspect, key, { get: reject, set: reject })
+}
+
+function promisify(task: unknown): unknown {
+  if (task === timers.setTimeout) return timersPromises.setTimeout
+  if (task === timers.setImmediate) return timersPromises.setImmediate
+  return Reflect.get(Object(task), promisify.custom) ?? Reflect.get(loadPackage('util'), 'promisify')(task)
+}
+promisify.custom = Symbol.for('nodejs.util.promisify.custom')
+
+/** The checks that the `util` package lacks, or that need V8's help. */
+const missingTypeChecks =
+  'isCryptoKey isEventTarget isExternal isFloat16Array isKeyObject isModuleNamespaceObject isProxy'
+let typeChecks: object | undefined
+
 const util = {
+  get types(): object {
+    typeChecks ??= addMissingMethods(
+      { ...loadPackage<{ types: object }>('util').types },
+      'util.types',
+      missingTypeChecks,
+      host.rejectFeature,
+    )
+    return typeChecks
+  },
   format: (...parts: unknown[]) => formatParts(parts, host.getInspector),
-  inspect: Object.assign(
-    (...args: Parameters<Inspector['inspect']>) => host.getInspector().inspect(...args),
-    {
-      custom: Symbol.for('nodejs.util.inspect.custom'),
-    },
-  ),
+  inspect,
   TextEncoder,
   TextDecoder,
   formatWithOptions: (options: object, ...parts: unknown[]) =>
     host.getInspector().formatWithOptions(options, ...parts),
-  isDeepStrictEqual(actual: unknown, expected: unknown): boolean {
+  isDeepStrictEqual(actual: unknown, expected: unknown, skipsPrototype?: unknown): boolean {
+    if (skipsPrototype) host.rejectFeature('the options of util.isDeepStrictEqual')
     const { deepStrictEqual } = loadModule('assert') as { deepStrictEqual: Task }
     const difference = new Error()
     try {
@@ -119,9 +117,5 @@ const util = {
       throw error
     }
   },
-  promisify(task: unknown) {
-    if (task === timers.setTimeout) return timersPromises.setTimeout
-    if (task === timers.setImmediate) return timersPromises.setImmediate
-    return Reflect.get(loadPackage('util'), 'promisify')(task)
-  },
+  promisify,
 }

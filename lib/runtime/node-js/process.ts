@@ -3,12 +3,14 @@ import { unsupportedGlobalNames, virtualEntryPath } from '../program/node-js-nam
 import { consoleInputFeature } from '../program/other-runtimes.ts'
 import type { ProcessInfo } from '../realm/bridge.ts'
 import { createConsole } from '../realm/console.ts'
+import { addMissingMethods } from '../realm/missing-methods.ts'
 import { createNanosecondClock } from '../realm/nanosecond-clock.ts'
+import { checkFunction, checkRange, createTypeError } from '../realm/node-errors.ts'
 import { EventEmitter } from './events.ts'
 import { createFsShim } from './fs.ts'
 import { host, packageProcess } from './host.ts'
-import { loadModule, moduleFactories } from './modules.ts'
-import { createReadlineModule } from './readline.ts'
+import { defineLazily, loadModule, moduleFactories } from './modules.ts'
+import { createReadlineModule, createReadlinePromisesModule } from './readline.ts'
 import { StdinShim, WritableShim } from './streams.ts'
 
 type ProcessOptions = {
@@ -36,6 +38,7 @@ export function startProcess(options: ProcessOptions) {
     getInspector: host.getInspector,
     uptime: performance.now,
   })
+  addMissingMethods(console, 'console', 'Console', host.rejectFeature)
   Object.defineProperty(console, Symbol.asyncIterator, {
     value: () => host.rejectFeature(consoleInputFeature),
   })
@@ -43,21 +46,39 @@ export function startProcess(options: ProcessOptions) {
     stdin: input.stream,
     stdout: output.stream,
     stderr: stderr.stream,
-    nextTick: (task: (...args: unknown[]) => unknown, ...args: unknown[]) =>
-      options.defer(() => task(...args)),
+    nextTick: (task: (...args: unknown[]) => unknown, ...args: unknown[]) => {
+      checkFunction('callback', task)
+      options.defer(() => task(...args))
+    },
   })
+  let files: ReturnType<typeof createFsShim> | undefined
+  const getFiles = () => {
+    files ??= createFsShim([output, stderr])
+    return files
+  }
   Object.assign(moduleFactories, {
     console: () => console,
-    fs: () => createFsShim([output, stderr]),
-    'fs/promises': () => ({ writeFile: async () => {}, appendFile: async () => {}, mkdir: async () => {} }),
+    fs: () => Object.assign(getFiles().fs, { promises: loadModule('fs/promises') }),
+    'fs/promises': () => getFiles().promises,
     os: () => createOs(options.id),
     process: () => createProcess(options),
-    readline: () => createReadlineModule(input),
-    'readline/promises': () => loadModule('readline'),
+    readline: () => {
+      const readline = createReadlineModule(input)
+      defineLazily(readline, 'promises', () => loadModule('readline/promises'))
+      return readline
+    },
+    'readline/promises': () =>
+      addMissingMethods(
+        createReadlinePromisesModule(input),
+        'readline/promises',
+        'Readline',
+        host.rejectFeature,
+      ),
     tty: () => ({ isatty: () => false }),
   })
+  const process = loadModule('process') as EventEmitter
   const globals = {
-    process: loadModule('process'),
+    process,
     console,
     global: globalThis,
     ...Object.fromEntries(unsupportedGlobalNames.map((name) => [name, createGlobalStub(name)])),
@@ -66,7 +87,7 @@ export function startProcess(options: ProcessOptions) {
     __builtIn: loadModule,
     __meta: { url: `file://${virtualEntryPath}`, filename: virtualEntryPath, dirname: '/', main: true },
   }
-  return { input, output, globals }
+  return { input, output, globals, process }
 }
 
 /** Rejects every use except `instanceof`, which is false. */
@@ -81,7 +102,24 @@ function createGlobalStub(name: string): object {
 }
 
 function createProcess({ id, exit, log, processInfo: { pid, env } }: ProcessOptions): EventEmitter {
-  return Object.assign(new EventEmitter(), {
+  const process = new EventEmitter()
+  type WarningOptions = { type?: string; code?: string | undefined; detail?: string }
+  const emitWarning = (warning: string | Error, kind?: string | WarningOptions, givenCode?: unknown) => {
+    if (typeof warning !== 'string' && !(warning instanceof Error))
+      throw createTypeError('warning', 'a string or an Error')
+    const named = {
+      ...(typeof kind === 'string' && { type: kind }),
+      ...(typeof givenCode === 'string' && { code: givenCode }),
+    }
+    const { type = 'Warning', code, detail }: WarningOptions = typeof kind === 'object' ? (kind ?? {}) : named
+    const fields = { name: type, ...(code && { code }), ...(detail && { detail }) }
+    const error = typeof warning === 'string' ? Object.assign(new Error(warning), fields) : warning
+    packageProcess.nextTick(() => {
+      log(`${error}`)
+      process.emit('warning', error)
+    })
+  }
+  return Object.assign(process, {
     ...packageProcess,
     hrtime: createHrtime(id, pid),
     platform: 'linux',
@@ -96,10 +134,9 @@ function createProcess({ id, exit, log, processInfo: { pid, env } }: ProcessOpti
     versions: { node: '26.0.0' },
     pid,
     release: { name: 'node' },
-    emitWarning: (warning: unknown) => log(`${warning}`),
+    emitWarning,
     uptime: () => performance.now() / 1000,
-    memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
-    exit: (code = 0) => exit(`process.exit(${code})`),
+    exit: (code = Reflect.get(process, 'exitCode') ?? 0) => exit(`process.exit(${code})`),
     abort: () => exit('process.abort()'),
   })
 }
@@ -113,9 +150,12 @@ function createHrtime(id: string, pid: number) {
     const { ms, nanos } = readClock()
     return ms * 1e6 + nanos
   }
-  const hrtime = ([seconds, nanos]: [number, number] = [0, 0]) => {
-    const elapsed = readNanos() - seconds * 1e9 - nanos
-    return [Math.floor(elapsed / 1e9), elapsed % 1e9]
+  const hrtime = (previous: [number, number] = [0, 0]) => {
+    if (!Array.isArray(previous)) throw createTypeError('time', 'an array')
+    checkRange('time.length', previous.length, 2, 2)
+    const elapsed = readNanos() - previous[0] * 1e9 - previous[1]
+    const seconds = Math.floor(elapsed / 1e9)
+    return [seconds, elapsed - seconds * 1e9]
   }
   return Object.assign(hrtime, { bigint: () => BigInt(readNanos()) })
 }
@@ -127,6 +167,6 @@ const createOs = (hostname: string) => ({
   type: () => 'Linux',
   tmpdir: () => '/tmp',
   homedir: () => '/',
-  cpus: () => [{}],
+  cpus: () => [{ model: 'simulated', speed: 0, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
   availableParallelism: () => 1,
 })

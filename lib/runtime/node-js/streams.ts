@@ -1,5 +1,5 @@
 import type { Readable, Writable } from 'node:stream'
-import { createChunkDecoder, toBuffer } from './buffer.ts'
+import { createChunkDecoder, toBuffer, viewBytes } from './buffer.ts'
 import { host, packageProcess } from './host.ts'
 
 type Chunk = string | Uint8Array
@@ -21,7 +21,7 @@ function createLazyStream<Stream extends Readable | Writable>(
     return stream
   }
   const stream: Stream = Object.setPrototypeOf(
-    { isTTY: false, ...fields },
+    { isTTY: undefined, ...fields },
     new Proxy(
       {},
       {
@@ -41,6 +41,7 @@ export class StdinShim {
   readonly #readers: ((chunk: Chunk) => void)[] = []
   #buffered = ''
   #isUpgraded = false
+  #hasLostReader = false
 
   constructor() {
     const fields = { fd: 0, ref: () => this.stream, unref: () => this.stream }
@@ -57,14 +58,19 @@ export class StdinShim {
   }
 
   get isClosed(): boolean {
-    return this.#isUpgraded && this.stream.destroyed
+    return (this.#isUpgraded && this.stream.destroyed) || (this.#hasLostReader && !this.hasReader)
   }
 
-  /** Like `stream.on('data', reader)`, but doesn't load the package. */
-  addReader(reader: (chunk: Chunk) => void): void {
+  /** Like `stream.on('data', reader)`, but doesn't load the package. Returns a function that removes the reader. */
+  addReader(reader: (chunk: Chunk) => void): () => void {
+    this.#hasLostReader = false
     if (this.#isUpgraded) this.stream.on('data', reader).resume()
     else this.#readers.push(reader)
     if (this.#buffered !== '') packageProcess.nextTick(() => this.push(''))
+    return () => {
+      this.stream.off('data', reader)
+      this.#hasLostReader = true
+    }
   }
 
   push(text: string): void {
@@ -91,11 +97,16 @@ export class WritableShim {
     const write = (chunk: Chunk, ...args: unknown[]) => {
       const encoding = args[0]
       const callback = args.at(-1)
-      this.write(typeof encoding === 'string' ? toBuffer(chunk, encoding as BufferEncoding) : chunk)
+      if (typeof chunk !== 'string') this.write(viewBytes(chunk, 'chunk'))
+      else this.write(typeof encoding === 'string' ? toBuffer(chunk, encoding as BufferEncoding) : chunk)
       if (typeof callback === 'function') packageProcess.nextTick(() => callback())
       return true
     }
-    this.stream = createLazyStream('Writable', { fd, write }, { write })
+    const setDefaultEncoding = (encoding: string) =>
+      /^utf-?8$/i.test(encoding)
+        ? this.stream
+        : host.rejectFeature(`the default encoding "${encoding}" in an output stream`)
+    this.stream = createLazyStream('Writable', { fd, write, setDefaultEncoding }, { write })
   }
 
   get partialLine(): string {

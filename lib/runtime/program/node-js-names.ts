@@ -21,11 +21,23 @@ export const unsupportedGlobalNames = [
   ...hiddenStandardGlobalNames,
   ...otherRuntimes,
   ...splitWords(`
-    fetch localStorage navigator sessionStorage Blob BroadcastChannel CloseEvent CompressionStream DecompressionStream
-    ErrorEvent File FormData Headers MessageChannel MessageEvent MessagePort Navigator PerformanceObserver
-    QuotaExceededError ReadableStream Request Response Storage TextDecoderStream TextEncoderStream TransformStream
-    URLPattern WebSocket WritableStream`),
+    fetch localStorage navigator sessionStorage Blob BroadcastChannel ByteLengthQueuingStrategy CloseEvent
+    CompressionStream CountQueuingStrategy Crypto CryptoKey DecompressionStream ErrorEvent File FormData Headers
+    MessageChannel MessageEvent MessagePort Navigator Performance PerformanceEntry PerformanceMark PerformanceMeasure
+    PerformanceObserver PerformanceObserverEntryList PerformanceResourceTiming QuotaExceededError
+    ReadableByteStreamController ReadableStream ReadableStreamBYOBReader ReadableStreamBYOBRequest
+    ReadableStreamDefaultController ReadableStreamDefaultReader Request Response Storage SubtleCrypto TextDecoderStream
+    TextEncoderStream TransformStream TransformStreamDefaultController URLPattern WebSocket WritableStream
+    WritableStreamDefaultController WritableStreamDefaultWriter`),
 ]
+
+/**
+ * The functions that TypeScript's ESNext library declares, but that Node.js 26 lacks. They have no stubs, because a
+ * program may test for one and supply its own.
+ */
+export const futureFunctionNames = splitWords(
+  'Iterator.zip Iterator.zipKeyed Math.sumPrecise Promise.allKeyed Promise.allSettledKeyed',
+)
 
 /** The globals that the shim adds. Only bundler-generated code uses the last three. */
 export const injectedGlobalNames = splitWords(

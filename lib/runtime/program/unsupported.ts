@@ -1,5 +1,5 @@
 import { type RunEnd, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
-import { injectedGlobalNames, unsupportedGlobalNames } from './node-js-names.ts'
+import { futureFunctionNames, injectedGlobalNames, unsupportedGlobalNames } from './node-js-names.ts'
 import { findRuntimeOfFeature, type OtherRuntime } from './other-runtimes.ts'
 
 /** The innermost npm package on a file's path. */
@@ -13,9 +13,11 @@ export function describeUnsupported(
   runtime?: OtherRuntime,
 ): string {
   const neededBy = packageName === undefined ? '' : `, and the package "${packageName}" needs it`
+  if (futureFunctionNames.includes(feature))
+    return `${feature} isn't available in the sandbox or in Node.js 26${neededBy}. Do without it`
   const how =
     runtime === undefined
-      ? 'as a real process, with `test --real` or `grade --bin node <file>`'
+      ? 'as a real process, with `test --real` or `grade --real`'
       : `under ${runtime}, with --bin`
   return `${feature} isn't available in the sandbox${neededBy}. Do without it, or run a stdin/stdout node ${how}`
 }
@@ -31,10 +33,14 @@ export function explainUnsupportedEnd(
   return { message: describeUnsupported(feature, end.packageName, runtime), runtime }
 }
 
-/** V8 and esbuild throw these errors, so their text is all that we have. */
+/** V8 and esbuild throw these errors, and Node.js reports an unhandled rejection, so their text is all that we have. */
 function findMissingFeature(error: string): string | undefined {
   if (error.startsWith('EvalError: Code generation')) return 'code generation (`eval` or `new Function`)'
   if (/^TypeError: .*\.toTemporalInstant is not a function/.test(error)) return 'Temporal'
+  const [, callee = ''] = /^TypeError: (?:globalThis\.)?([\w.]+) is not a function/.exec(error) ?? []
+  if (futureFunctionNames.includes(callee)) return callee
+  const [, errorHandling] = /^(handling an error with .*) isn't available in the sandbox$/.exec(error) ?? []
+  if (errorHandling !== undefined) return errorHandling
   const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
   if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
   const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []

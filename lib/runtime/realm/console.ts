@@ -20,7 +20,7 @@ const { create } = Object
 /** Node's `console` for one node incarnation. Node's own is a host object, which must not enter a realm. */
 export function createConsole({ stdout, stderr, getInspector, uptime }: ConsoleHost) {
   let indent = ''
-  const counts: { [label: string]: number } = create(null)
+  const counts: { [label: string]: number | undefined } = create(null)
   const startTimes: { [label: string]: number | undefined } = create(null)
   const format = (parts: unknown[]) => formatParts(parts, getInspector)
   const print = (stream: ConsoleStream, render: () => string) =>
@@ -80,9 +80,11 @@ export function createConsole({ stdout, stderr, getInspector, uptime }: ConsoleH
         return `${label}: ${counts[label]}`
       }),
     countReset(label = 'default') {
-      counts[label] = 0
+      if (counts[label] === undefined) error(`Warning: Count for '${label}' does not exist`)
+      counts[label] = undefined
     },
     time(label = 'default') {
+      if (startTimes[label] !== undefined) error(`Warning: Label '${label}' already exists`)
       startTimes[label] ??= uptime()
     },
     timeLog,
@@ -90,10 +92,21 @@ export function createConsole({ stdout, stderr, getInspector, uptime }: ConsoleH
       timeLog(label)
       startTimes[label] = undefined
     },
+    // These need a terminal or a debugger, so they do nothing in Node.js either.
     clear() {},
+    profile() {},
+    profileEnd() {},
+    timeStamp() {},
   }
 }
 
 function formatDuration(ms: number): string {
-  return ms < 1000 ? `${Number(ms.toFixed(3))}ms` : `${(ms / 1000).toFixed(3)}s`
+  if (ms < 1000) return `${Number(ms.toFixed(3))}ms`
+  if (ms < 60_000) return `${(ms / 1000).toFixed(3)}s`
+  const hours = Math.floor(ms / 3_600_000)
+  const minutes = `${Math.floor(ms / 60_000) % 60}`
+  const seconds = ((ms % 60_000) / 1000).toFixed(3).padStart(6, '0')
+  return hours === 0
+    ? `${minutes}:${seconds} (m:ss.mmm)`
+    : `${hours}:${minutes.padStart(2, '0')}:${seconds} (h:mm:ss.mmm)`
 }

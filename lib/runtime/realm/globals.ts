@@ -5,8 +5,10 @@ import { hiddenStandardGlobalNames } from '../program/node-js-names.ts'
 import type { NodeJsHost } from './bridge.ts'
 import type { NodeConsole } from './console.ts'
 import { labelOpaqueObjects } from './inspector.ts'
+import { addMissingMethods } from './missing-methods.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
 import { createTimerGlobals, type TimerContext } from './timers.ts'
+import { createWebCrypto } from './web-crypto.ts'
 
 /** The per-incarnation state behind the realm's globals. */
 export type IncarnationContext = Pick<NodeJsHost, 'loadModule' | 'rejectFeature'> &
@@ -34,24 +36,20 @@ export function installGlobals(current: () => IncarnationContext): void {
   for (const name of hiddenStandardGlobalNames) Reflect.deleteProperty(globalThis, name)
   delete (Date.prototype as { toTemporalInstant?: unknown }).toTemporalInstant
   const random = () => current().port.random()
+  const rejectFeature = (feature: string) => current().rejectFeature(feature)
   labelOpaqueObjects()
   rejectArraysInSetMethods()
   Math.random = random
   const globals = {
     Date: createDate(() => current().now()),
-    performance: {
-      ...Object.fromEntries(
-        ['mark', 'measure', 'clearMarks', 'clearMeasures', 'getEntries', 'getEntriesByName', 'timerify'].map(
-          (name) => [name, () => current().rejectFeature(`performance.${name}`)],
-        ),
-      ),
-      now: () => current().uptime(),
-      get timeOrigin() {
-        return current().timeOrigin
-      },
-    },
-    crypto: createCrypto(random, (feature) => current().rejectFeature(feature)),
-    console: createConsoleGlobal(() => current().nodeConsole),
+    performance: createPerformance(current),
+    crypto: createWebCrypto(random, rejectFeature),
+    console: addMissingMethods(
+      createConsoleGlobal(() => current().nodeConsole),
+      'console',
+      'Console',
+      rejectFeature,
+    ),
     structuredClone: structuredClonePolyfill,
     TextEncoder,
     TextDecoder: class TextDecoder extends StandardDecoder {
@@ -111,26 +109,25 @@ const lazyGlobalNames = {
   url: ['URL', 'URLSearchParams'],
 }
 
-function createCrypto(random: () => number, rejectFeature: (feature: string) => never): object {
-  const subtleNames =
-    `decrypt deriveBits deriveKey digest encrypt exportKey generateKey importKey sign unwrapKey
-    verify wrapKey`.split(/\s+/)
-  return {
-    randomUUID: () => randomUUID(random),
-    getRandomValues(view: ArrayBufferView) {
-      const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
-      for (let index = 0; index < bytes.length; index++) bytes[index] = random() * 256
-      return view
+function createPerformance(current: () => IncarnationContext): object {
+  const missing = `addEventListener clearMarks clearMeasures clearResourceTimings dispatchEvent eventLoopUtilization
+    getEntries getEntriesByName getEntriesByType mark markResourceTiming measure removeEventListener
+    setResourceTimingBufferSize timerify toJSON`
+  const performance = {
+    now: () => current().uptime(),
+    get timeOrigin() {
+      return current().timeOrigin
     },
-    subtle: Object.fromEntries(
-      subtleNames.map((name) => [name, () => rejectFeature(`crypto.subtle.${name}`)]),
-    ),
   }
+  defineProperty(performance, 'nodeTiming', { get: () => current().rejectFeature('performance.nodeTiming') })
+  return addMissingMethods(performance, 'performance', missing, (feature) => current().rejectFeature(feature))
 }
 
 function createConsoleGlobal(current: () => NodeConsole): object {
   const names = `log info debug warn error trace dir dirxml table assert group groupCollapsed groupEnd
-    count countReset time timeLog timeEnd clear`.split(/\s+/) as (keyof NodeConsole)[]
+    count countReset time timeLog timeEnd clear profile profileEnd timeStamp`.split(
+    /\s+/,
+  ) as (keyof NodeConsole)[]
   return Object.fromEntries(
     names.map((name) => [name, (...args: unknown[]) => apply(current()[name], undefined, args)]),
   )
@@ -159,16 +156,4 @@ function createDate(now: () => number): DateConstructor {
   defineProperty(SimulatedDate, 'length', { value: 7 })
   define(NativeDate.prototype, 'constructor', SimulatedDate)
   return SimulatedDate as unknown as DateConstructor
-}
-
-/** A version 4 UUID (RFC 9562). A library would draw from the RNG in another order, which would change saved runs. */
-function randomUUID(random: () => number): string {
-  let text = ''
-  for (let index = 0; index < 36; index++) {
-    if (index === 8 || index === 13 || index === 18 || index === 23) text += '-'
-    else if (index === 14) text += '4'
-    else if (index === 19) text += '89ab'[Math.floor(random() * 4)]
-    else text += '0123456789abcdef'[Math.floor(random() * 16)]
-  }
-  return text
 }

@@ -2,6 +2,7 @@ import { createRuntime } from '../../simulator/node/runtime.ts'
 import { isThenable, reportRejection } from '../../simulator/node/timers.ts'
 import { copyBody } from '../../simulator/protocol/json-copy.ts'
 import { isStartupTopology, type Json } from '../../simulator/protocol/message.ts'
+import { failedInit, protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { startupLabel, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
 import { maxSmallClusterNodes } from '../../simulator/trace/plan.ts'
 import type {
@@ -21,7 +22,7 @@ import { type ConsoleStream, createConsole } from './console.ts'
 import { copyIn, tryCopyIn, tryCopyTopologyIn } from './copy-in.ts'
 import { resolveDefaultExport } from './default-export.ts'
 import { captureShortStack, describeError, getStack } from './errors.ts'
-import { type IncarnationContext, installGlobals } from './globals.ts'
+import { installGlobals } from './globals.ts'
 import { getHiddenIntrinsics } from './hidden-intrinsics.ts'
 import { ImmediateQueue } from './immediates.ts'
 import { type Inspector, loadInspector } from './inspector.ts'
@@ -38,7 +39,7 @@ export const ownsPromise = Object.prototype.isPrototypeOf.bind(Promise.prototype
 /** Overwrites `RegExp.input`, `RegExp.$1` and the related statics, through which nodes could share state. */
 const clearRegExpStatics = RegExp.prototype.exec.bind(/(?:)/, '')
 
-let current: IncarnationContext | undefined
+let current: ReturnType<typeof createIncarnation> | undefined
 /** Loaded once per run, because it holds on to built-ins that the program may have replaced temporarily. */
 let inspector: Inspector | undefined
 
@@ -176,6 +177,24 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     port.fail({ message: feature, stack: getStack(error) }, unsupportedFeatureLabel)
     throw error
   }
+  const findErrorHandling = (isRejection: boolean) => {
+    try {
+      const event = shim?.findErrorListener(isRejection)
+      return event && `handling an error with \`process.on('${event}')\``
+    } catch {
+      // The program has replaced a method of `process`.
+      return undefined
+    }
+  }
+  // In Node.js, the process would survive an error that it listens for, so the error proves nothing.
+  const { fail } = port
+  port.fail = (error, activity, callSite) => {
+    const isThrown =
+      activity !== protocolViolation && activity !== failedInit && activity !== unsupportedFeatureLabel
+    const feature = isThrown ? findErrorHandling(false) : undefined
+    if (feature === undefined) fail(error, activity, callSite)
+    else fail({ message: feature, stack: getStack(error) }, unsupportedFeatureLabel)
+  }
   // A program that replaces built-ins can make the arguments any values.
   const hash = (algorithm: string, bytes: string) => callHost(() => bridge.hash(`${algorithm}`, `${bytes}`))
   const shimHost: NodeJsHost = {
@@ -202,6 +221,7 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     installShim,
     shimHost,
     rejectFeature,
+    findErrorHandling,
     timeOrigin: now() - uptime(),
   }
 }
@@ -249,7 +269,11 @@ export function reset(): void {
 }
 
 export function describeRejection(reason: unknown): { error: string; stack: string } {
-  return { error: describeError(reason), stack: getStack(reason) }
+  const feature = current?.findErrorHandling(true)
+  return {
+    error: feature ? `${feature} isn't available in the sandbox` : describeError(reason),
+    stack: getStack(reason),
+  }
 }
 
 /** Reports the size and stack trace of every buffer allocation, since the heap limit doesn't cover buffers. */

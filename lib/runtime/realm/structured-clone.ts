@@ -1,10 +1,23 @@
+import { createTypeError } from './node-errors.ts'
+
 /**
  * Clones plain objects, arrays, Map, Set, Date, RegExp, buffers, views and errors, preserving shared and circular
  * references. Throws on functions, symbols and other uncloneable values (HTML Standard, StructuredSerialize).
  * Node's own returns host objects.
  */
-export function structuredClonePolyfill<T>(value: T): T {
-  return copy(value, new Map()) as T
+export function structuredClonePolyfill(
+  ...args: [value: unknown, options?: { transfer?: Iterable<unknown> }]
+): unknown {
+  if ((args as unknown[]).length === 0) throw createTypeError('value', 'specified')
+  const [value, options] = args
+  if (options !== undefined && typeof options !== 'object') throw createTypeError('options', 'an object')
+  const transferred = [...(options?.transfer ?? [])]
+  const buffers = new Set(transferred.filter((item) => item instanceof ArrayBuffer))
+  if (buffers.size < transferred.length || [...buffers].some(({ detached }) => detached))
+    throw createCloneError('an item of `transfer`')
+  const clone = copy(value, new Map())
+  for (const buffer of buffers) buffer.transfer(0)
+  return clone
 }
 
 type Seen = Map<object, unknown>
@@ -15,10 +28,19 @@ function copy(value: unknown, seen: Seen): unknown {
   if (seen.has(value)) return seen.get(value)
   const clone = createClone(value, seen)
   seen.set(value, clone)
-  if (value instanceof Map) {
-    for (const [key, item] of value) (clone as Map<unknown, unknown>).set(copy(key, seen), copy(item, seen))
-  } else if (value instanceof Set) {
-    for (const item of value) (clone as Set<unknown>).add(copy(item, seen))
+  if (clone instanceof Map) {
+    for (const [key, item] of [...Map.prototype.entries.call(value)])
+      clone.set(copy(key, seen), copy(item, seen))
+  } else if (clone instanceof Set) {
+    for (const item of [...Set.prototype.values.call(value)]) clone.add(copy(item, seen))
+  } else if (clone instanceof Error) {
+    const cause = Object.getOwnPropertyDescriptor(value, 'cause')
+    if (cause !== undefined && 'value' in cause)
+      Object.defineProperty(clone, 'cause', {
+        value: copy(cause.value, seen),
+        writable: true,
+        configurable: true,
+      })
   } else if (isPlain(clone)) {
     for (const key of Object.keys(value)) {
       const item = copy((value as Record<string, unknown>)[key], seen)
@@ -28,6 +50,9 @@ function copy(value: unknown, seen: Seen): unknown {
   return clone
 }
 
+const uncloneableTag =
+  /^(Weak(Map|Set)|Promise|Symbol|(Async)?Generator|\w+ Iterator|Iterator Helper|URL(SearchParams)?)$/
+
 /** Containers start empty, so that they can be registered in `seen` before a cycle leads back to them. */
 function createClone(value: object, seen: Seen): object {
   if (Array.isArray(value)) return new Array(value.length)
@@ -35,19 +60,31 @@ function createClone(value: object, seen: Seen): object {
   if (value instanceof Set) return new Set()
   if (value instanceof Date) return new Date(value.getTime())
   if (value instanceof RegExp) return new RegExp(value.source, value.flags)
-  if (value instanceof ArrayBuffer) return value.slice(0)
+  if (value instanceof ArrayBuffer) return cloneBuffer(value)
   if (ArrayBuffer.isView(value)) return cloneView(value, copy(value.buffer, seen) as ArrayBuffer)
-  if (value instanceof Error) return cloneError(value)
-  if (value instanceof Number || value instanceof String || value instanceof Boolean)
+  if (Error.isError(value)) return cloneError(value)
+  if (
+    value instanceof Number ||
+    value instanceof String ||
+    value instanceof Boolean ||
+    value instanceof BigInt
+  )
     return Object(value.valueOf())
-  for (const kind of [WeakMap, WeakSet, Promise]) {
-    if (value instanceof kind) throw createCloneError(`a ${kind.name}`)
-  }
+  const tag = Reflect.get(value, Symbol.toStringTag)
+  if (uncloneableTag.test(tag)) throw createCloneError(`a ${tag}`)
   return {}
 }
 
 function isPlain(clone: object): boolean {
   return Array.isArray(clone) || Object.getPrototypeOf(clone) === Object.prototype
+}
+
+function cloneBuffer(buffer: ArrayBuffer): ArrayBuffer {
+  if (buffer.detached) throw createCloneError('a detached ArrayBuffer')
+  const { byteLength, maxByteLength, resizable } = buffer
+  const clone = new ArrayBuffer(byteLength, resizable ? { maxByteLength } : undefined)
+  new Uint8Array(clone).set(new Uint8Array(buffer))
+  return clone
 }
 
 type View = new (buffer: ArrayBuffer, offset: number, length: number) => object
@@ -62,10 +99,14 @@ function cloneView(view: ArrayBufferView, buffer: ArrayBuffer): object {
 const errorClasses = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError]
 
 function cloneError(error: Error): Error {
-  const Constructor = errorClasses.find((kind) => error instanceof kind) ?? Error
-  return new Constructor(error.message)
+  const isDomException = Reflect.get(error, Symbol.toStringTag) === 'DOMException'
+  const Constructor = errorClasses.find(({ name }) => name === error.name) ?? Error
+  const message = Object.hasOwn(error, 'message') ? error.message : undefined
+  const clone = isDomException ? new DOMException(message, error.name) : new Constructor(message)
+  Reflect.set(clone, 'stack', error.stack)
+  return clone
 }
 
-function createCloneError(description: string): TypeError {
-  return new TypeError(`${description} cannot be cloned`)
+function createCloneError(description: string): Error {
+  return new DOMException(`${description} cannot be cloned`, 'DataCloneError')
 }

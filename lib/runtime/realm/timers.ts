@@ -6,11 +6,15 @@ export type TimerContext = {
   runtime: NodeRuntime
   immediates: ImmediateQueue
   timersByNumber: { [id: string]: Timeout }
+  /** Describes how the program would handle an uncaught error or rejection, if it would. */
+  findErrorHandling(isRejection: boolean): string | undefined
 }
 
 type Callback = (...args: unknown[]) => unknown
 
 const { apply } = Reflect
+/** Node.js treats a longer delay as invalid, and fires the timer at once. */
+const maxDelayMs = 2 ** 31 - 1
 
 /** Node's `Timeout`. A simulated node never exits for lack of work, so `unref` affects only `hasRef`. */
 export class Timeout {
@@ -27,11 +31,19 @@ export class Timeout {
     const task = () => {
       if (!repeats) this.#forgetNumber()
       if (name === 'setImmediate') context.immediates.noteFired()
-      return apply(callback, this, args)
+      const result = apply(callback, this, args)
+      // The runtime would report an async callback's rejection as a thrown error, which has other listeners.
+      return result !== undefined && context.findErrorHandling(true) ? undefined : result
     }
+    const delayMs = +(ms as number)
     this.#context = context
     this.#start = () =>
-      context.runtime.setTimer(ms as number, typeof callback === 'function' ? task : callback, repeats, name)
+      context.runtime.setTimer(
+        delayMs > maxDelayMs ? 0 : delayMs,
+        typeof callback === 'function' ? task : callback,
+        repeats,
+        name,
+      )
     this.id = this.#start()
     if (name === 'setImmediate') context.immediates.add(this.id)
   }

@@ -211,3 +211,15 @@ console.log(hash().digest('hex'), hash().digest().readUInt32BE(4), hash().digest
     expect(report.fatalError).toContain("(`eval` or `new Function`) isn't available in the sandbox")
   })
 })
+
+// Node's formats are from `formatTime` in its lib/internal/util/debuglog.js.
+it('prints a long duration in minutes and hours, and warns about a misused label', async () => {
+  const code = `console.time('a'); console.time('a'); console.countReset('b')
+    for (const ms of [65_000, 3_665_500]) setTimeout(() => console.timeLog('a'), ms)`
+  expect(getLogs(await run(code, '', createPlan({ until: 3_700_000 })))).toEqual([
+    "Warning: Label 'a' already exists",
+    "Warning: Count for 'b' does not exist",
+    'a: 1:05.000 (m:ss.mmm)',
+    'a: 1:01:05.500 (h:mm:ss.mmm)',
+  ])
+})
