@@ -6,6 +6,22 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { resolvePackageBin, root } from './modules.mjs'
 
+/**
+ * The built-ins of Node.js 26 beyond ES2024. ESNext also declares some that it lacks, such as `Math.sumPrecise`.
+ * They're listed here because upgrades rewrite the declarations, but not the learner's tsconfig.json. Editors with
+ * TypeScript 6 know a part of ES2026 only by its `esnext` name.
+ */
+const libraries = [
+  'es2025',
+  'es2026.iterator',
+  'es2026.json',
+  'esnext.array',
+  'esnext.collection',
+  'esnext.disposable',
+  'esnext.error',
+  'esnext.typedarrays',
+]
+
 /** Builds the .d.ts file for learners: the node API, the tasks' message types and the sandbox's globals. */
 export async function buildDeclarations() {
   const [api, messages, globals] = await Promise.all([
@@ -14,8 +30,7 @@ export async function buildDeclarations() {
     readFile(path.join(root, 'lib/simulator/node/globals.d.ts'), 'utf8'),
   ])
   const parts = [
-    // Upgrades rewrite this file, but not the learner's tsconfig.json. TypeScript 5 has no library named es2025.
-    '/// <reference lib="esnext" />',
+    libraries.map((name) => `/// <reference lib="${name}" />`).join('\n'),
     // The tasks augment an empty interface. One file can declare it whole.
     api.replace('interface TaskMessages {\n}', () =>
       messages.slice(messages.indexOf('interface '), messages.lastIndexOf('}')).replace(/^ {2}/gm, ''),

@@ -53,7 +53,7 @@ yes=false
 const tsconfig = `{
   "compilerOptions": {
     "target": "ESNext",
-    "lib": ["ESNext"],
+    "lib": ["ES2024"],
     "types": [],
     "module": "ESNext",
     "moduleResolution": "bundler",
@@ -157,7 +157,8 @@ export const nodeCryptoTypes = `declare module 'node:crypto' {
   }
 
   interface Hash {
-    update(data: string | Uint8Array): Hash
+    update(data: string | ArrayBufferView): Hash
+    copy(): Hash
     digest(): Digest
     digest(encoding: 'hex' | 'base64'): string
   }

@@ -61,7 +61,8 @@ export async function runCompiler(files: string[], signal: AbortSignal): Promise
 function createConfig(files: string[]) {
   const compilerOptions = {
     target: 'ESNext',
-    lib: ['ESNext'],
+    // Our declarations add the newer built-ins that Node.js has.
+    lib: ['ES2024'],
     types: [],
     module: 'ESNext',
     moduleResolution: 'bundler',
