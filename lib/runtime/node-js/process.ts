@@ -90,10 +90,13 @@ export function startProcess(options: ProcessOptions) {
   return { input, output, globals, process }
 }
 
+/** The stubs share it, because a class for each would slow down every node's start. */
+class Unsupported {}
+
 /** Rejects every use except `instanceof`, which is false. */
 function createGlobalStub(name: string): object {
   const reject = () => host.rejectFeature(name)
-  return new Proxy(class {}, {
+  return new Proxy(Unsupported, {
     apply: reject,
     construct: reject,
     get: (target, key) =>

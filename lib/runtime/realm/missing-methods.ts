@@ -16,7 +16,7 @@ export function addMissingMethods<Target extends object>(
     function unsupported(): never {
       return rejectFeature(`${owner}.${name}`)
     }
-    Object.defineProperty(target, name, { value: unsupported, writable: true, configurable: true })
+    Reflect.set(target, name, unsupported)
   }
   return target
 }
