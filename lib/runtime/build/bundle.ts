@@ -245,7 +245,7 @@ function describeUnresolvedImport(name: string, importerName: string, importer: 
   if (folders.some((folder) => existsSync(path.join(folder, packageName))))
     return (
       `the package "${packageName}" is installed, but the sandbox found no module "${name}" in it. ` +
-      'Check the name, or run a stdin/stdout node as a real process'
+      'Check the name, or run a stdin/stdout node as a real process, with `grade --real`'
     )
   const neededBy = user === undefined ? '' : `, which "${user}" needs,`
   return (

@@ -7,6 +7,7 @@ import { formatFixedTime } from '../../common/format.ts'
 import type { NodeProgram } from '../../simulator/cluster/program.ts'
 import type { Recorder } from '../../simulator/cluster/recorder.ts'
 import { Simulation } from '../../simulator/cluster/simulate.ts'
+import { escapeLineSeparators } from '../../simulator/protocol/parse-line.ts'
 import type { Bundle } from '../program/source-location.ts'
 import { RealmPool } from '../runner/realm-pool.ts'
 import { RealmProgram } from '../runner/realm-program.ts'
@@ -25,7 +26,7 @@ let hasAttached = false
 let isSelected = false
 
 function send(message: InspectorMessage): void {
-  writeSync(1, `${JSON.stringify(message)}\n`)
+  writeSync(1, `${escapeLineSeparators(JSON.stringify(message))}\n`)
 }
 
 function exit(outcome: InspectorOutcome): never {

@@ -2,7 +2,7 @@ import type { NodePort } from '../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import { StdioNode } from '../../simulator/node/stdio-node.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
-import { protocolViolation, truncateLine } from '../../simulator/protocol/parse-line.ts'
+import { escapeLineSeparators, protocolViolation, truncateLine } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import { maxStdioLogLines } from '../../simulator/trace/plan.ts'
 import type { LoadedProgram, MessageReceiver, ProcessInfo, ProgramFactory } from '../realm/bridge.ts'
@@ -20,10 +20,6 @@ export function findErrorListener(isRejection: boolean): string | undefined {
   const events = isRejection ? ['unhandledRejection', 'uncaughtException'] : ['uncaughtException']
   return events.find((event) => programProcess?.listenerCount(event))
 }
-
-/** JSON may contain these characters as they are, but readline ends a line at them. */
-const escapeLineSeparators = (json: string): string =>
-  json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
 
 /** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */
 export function run(

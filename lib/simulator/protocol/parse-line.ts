@@ -62,3 +62,7 @@ export const truncateLine = (text: string) =>
 
 const notAMessage = 'which is reserved for messages (one JSON object per line). Write logs to standard error'
 const describeMissingField = (field: string) => `but the message has no "${field}"`
+
+/** JSON may contain these characters as they are, but Node's readline ends a line at them. */
+export const escapeLineSeparators = (json: string): string =>
+  json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')

@@ -2,7 +2,7 @@ import type { NodeHost, ProgramInstance } from '../../../simulator/cluster/progr
 import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { copyBody } from '../../../simulator/protocol/json-copy.ts'
 import { type Body, isClient, isService, type Message } from '../../../simulator/protocol/message.ts'
-import { protocolViolation } from '../../../simulator/protocol/parse-line.ts'
+import { escapeLineSeparators, protocolViolation } from '../../../simulator/protocol/parse-line.ts'
 import type { DataRace, RacingAccess } from '../../../simulator/trace/event.ts'
 import { defaultCaps } from '../../../simulator/trace/plan.ts'
 import { FirstStackTrace } from './first-stack-trace.ts'
@@ -82,7 +82,7 @@ export class ProcessNode implements ProgramInstance {
         fail: (error, during) => this.#fail((error as Error).message, during),
       },
       {
-        writeLine: (line) => this.child.write(line),
+        writeLine: (line) => this.child.write(escapeLineSeparators(line)),
         after: (ms, task) => setTimeout(() => this.#enqueue(task), ms).unref(),
         describeSilence: () => this.child.describeSilence(),
       },

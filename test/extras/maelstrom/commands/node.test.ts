@@ -56,6 +56,15 @@ it('speaks the Maelstrom protocol until stdin closes', async () => {
   expect([stderr, code]).toEqual(['', 0])
 })
 
+it('reads a value that has a line separator', async () => {
+  const { stdout } = await runNode(
+    solutionPath('solution.ts'),
+    { type: 'broadcast', message: 'a\u2028b' },
+    { type: 'read' },
+  )
+  expect(stdout).toContain('"messages":["a\u2028b"]')
+})
+
 it('times out RPCs in real time and logs to stderr', async () => {
   const file = writeProgram(`export default function (node) {
   console.log('started', node.id)

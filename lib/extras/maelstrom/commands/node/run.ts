@@ -21,6 +21,7 @@ import {
 import type { ProgramFactory } from '../../../../runtime/realm/bridge.ts'
 import { resolveDefaultExport } from '../../../../runtime/realm/default-export.ts'
 import { describeError, getStack } from '../../../../runtime/realm/errors.ts'
+import { escapeLineSeparators } from '../../../../simulator/protocol/parse-line.ts'
 import { createStandaloneNode } from '../../processes/standalone-node.ts'
 import type { NodeInvocation } from './command.ts'
 
@@ -66,7 +67,7 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
       fail,
     })
     // One chunk can hold several lines. Drain microtasks between messages, as the simulator does.
-    createInterface(process.stdin)
+    createInterface(process.stdin.setEncoding('utf8').map(escapeLineSeparators))
       .on('line', (line) => setImmediate(() => handleLine(line)))
       .on('close', () => setImmediate(() => resolve(0)))
   })
