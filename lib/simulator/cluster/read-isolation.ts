@@ -9,7 +9,8 @@ type Timer = {
   dueAt: Micros
   /** `claimed` means that a read set it, and the node has received a message since then. */
   owner: 'node' | 'read' | 'claimed'
-  isFollowedByRead: boolean
+  /** The pending timers that share one read, which follows the last of them. Undefined if this timer needs no read. */
+  group: Set<Timer> | undefined
 }
 
 /** Delays in a range of about 20% count together, so that random delays don't each need a read. */
@@ -17,6 +18,11 @@ const getDelayClass = (ms: number): number => Math.floor(4 * Math.log2(ms + 1))
 
 /** Go asks for a wake-up up to 1 ms before or after its next timer. */
 const wakeUpError = toMicros(2)
+
+/** Returns whether the timer was the last of its group. */
+function leaveGroup(timer: Timer): boolean {
+  return timer.group?.delete(timer) === true && timer.group.size === 0
+}
 
 /** Tracks one incarnation's pending timers. */
 export class ReadIsolation {
@@ -40,13 +46,7 @@ export class ReadIsolation {
       this.#movesTimers ? other.ms <= 2 * ms && ms <= 2 * other.ms : dueAt >= other.dueAt - wakeUpError,
     )
     const [restarted] = index === -1 ? [] : this.#canceledByRead.splice(index, 1)
-    const timer = restarted ?? {
-      id,
-      ms,
-      dueAt,
-      owner: isByRead ? 'read' : 'node',
-      isFollowedByRead: !isByRead,
-    }
+    const timer = restarted ?? { id, ms, dueAt, owner: isByRead ? 'read' : 'node', group: undefined }
     timer.id = id
     this.#timers.set(id, timer)
     if (isByRead && !restarted) {
@@ -57,10 +57,12 @@ export class ReadIsolation {
     return timer.dueAt
   }
 
-  cancel(id: number, isByRead: boolean): void {
+  /** Returns whether the observer should read the node after this event, because it was waiting for the canceled timer. */
+  cancel(id: number, isByRead: boolean): boolean {
     const timer = this.#timers.get(id)
     this.#timers.delete(id)
     if (timer && isByRead) this.#canceledByRead.push(timer)
+    return timer !== undefined && !isByRead && leaveGroup(timer)
   }
 
   /** Whether `claim` has moved the timer to after `now`. Go's wake-up may fire early. */
@@ -69,7 +71,7 @@ export class ReadIsolation {
   }
 
   endRead(): void {
-    this.#canceledByRead.length = 0
+    for (const timer of this.#canceledByRead.splice(0)) leaveGroup(timer)
   }
 
   /**
@@ -89,22 +91,24 @@ export class ReadIsolation {
   fire(id: number): boolean {
     const timer = this.#timers.get(id)
     this.#timers.delete(id)
-    if (timer?.isFollowedByRead && timer.owner !== 'read') this.#planReads()
-    return timer?.isFollowedByRead ?? true
+    if (timer === undefined) return true
+    const isFollowedByRead = timer.owner === 'node' || leaveGroup(timer)
+    if (isFollowedByRead && timer.owner !== 'read') this.#planReads()
+    return isFollowedByRead
   }
 
   /**
    * A timer that was pending during an event may do that event's work. A read after each would multiply the deadlines that a
-   * node sets for each request, so only the last timer with each delay gets one.
+   * node sets for each request, so the timers with each delay share one. Due times can't say which of them is the last,
+   * because they may be equal, and a timer may be canceled.
    */
   #planReads(): void {
-    const last = new Map<number, Timer>()
+    const groups = new Map<number, Set<Timer>>()
     for (const timer of this.#takePending(this.#sinceEvent)) {
       const delayClass = getDelayClass(timer.ms)
-      timer.isFollowedByRead = false
-      if (timer.dueAt >= (last.get(delayClass) ?? timer).dueAt) last.set(delayClass, timer)
+      leaveGroup(timer)
+      timer.group = groups.getOrInsertComputed(delayClass, () => new Set()).add(timer)
     }
-    for (const timer of last.values()) timer.isFollowedByRead = true
   }
 
   #takePending(timers: Set<Timer>): Timer[] {
