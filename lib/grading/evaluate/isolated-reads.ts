@@ -3,6 +3,7 @@
 // choices, which must not give a real bug a second try.
 
 import type { Run } from '../../rules/checks/run.ts'
+import { hasMissedChange } from '../../rules/checks/values/reads.ts'
 import { listReadRequests, type Plan } from '../../simulator/trace/plan.ts'
 import { hasFailed, isConvergenceRule, type RunEvaluation } from './evaluate.ts'
 import { checkFinalReads } from './final-reads.ts'
@@ -21,19 +22,24 @@ export function canIsolateReads({ trace: { plan, end } }: Run): boolean {
   return isRelevant && end.hasReadSetTimer === true && !plan.isolatesReads
 }
 
+/** Whether to repeat a run with isolated reads. One that passes with a missed change would show false times, and may miss a star. */
+export function needsIsolatedReads(run: Run, hasFailed: boolean): boolean {
+  return canIsolateReads(run) && (hasFailed || hasMissedChange(run))
+}
+
 /** Returns the attempt to judge the program on. If both fail, that's the repeat, whose failure our reads didn't cause. */
 export async function confirmAttempt<Result extends Attempt>(
   first: Result,
   attempt: (plan: Plan) => Promise<Result>,
 ): Promise<Result> {
-  if (!first.hasFailed || !canIsolateReads(first.run)) return first
+  if (!needsIsolatedReads(first.run, first.hasFailed)) return first
   const { plan } = first.run
   const isolated = { ...plan, isolatesReads: true }
   const repeat = await attempt(isolated)
   if (first.run.trace.end.kind !== 'finished') return repeat
   const { end } = repeat.run.trace
   if (end.kind !== 'finished') return first
-  if (repeat.hasFailed) return repeat
+  if (repeat.hasFailed || !first.hasFailed) return repeat
   if (end.hasChangeInTimerOfRead && (await mayHaveMissedChange(first, attempt))) return repeat
   const fails = async (other: Plan): Promise<boolean> => (await attempt(other)).hasFailed
   return (await isBeyondLuck(plan, isolated, fails)) ? repeat : first

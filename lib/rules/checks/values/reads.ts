@@ -1,5 +1,6 @@
 import { formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
+import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds, type Violation } from '../finding.ts'
@@ -43,15 +44,42 @@ export function findUnreadableStore({ trace }: Run): Violation | undefined {
 }
 
 /** Requires a client's read to match the state that the observer saw at the same moment. */
-export function checkReadsMatchState(run: Run, { readType, valuesField }: SetWorkload): Finding {
+export function checkReadsMatchState(run: Run, workload: SetWorkload): Finding {
+  return findMismatches(run, workload).find(({ isStateStale }) => !isStateStale)?.finding ?? holds
+}
+
+/** Whether a client's read shows a change that the observer missed by skipping a read, and so dated too late. */
+export function hasMissedChange(run: Run): boolean {
+  const { replicas, observe } = run.plan
+  if (observe === undefined || replicas === undefined || !('workload' in replicas)) return false
+  return findMismatches(run, replicas.workload).some(({ isStateStale }) => isStateStale)
+}
+
+/** A read that differs from the state before it. `isStateStale` means that a skipped read explains the difference. */
+type Mismatch = { finding: Violation; isStateStale: boolean }
+
+function* findMismatches(run: Run, { readType, valuesField }: SetWorkload): Generator<Mismatch> {
+  const { plan, end } = run.trace
+  // With isolated reads, the observer makes up for a skipped read before a client's request arrives.
+  const maySkipReads = 'hasReadSetTimer' in end && !plan.isolatesReads
   for (const read of run.requests(readType)) {
     // Skip delayed replies, because the state may have changed in the meantime.
     const arrival = read.sent.deliveries.find(({ at }) => at === read.reply?.at)
     if (arrival === undefined) continue
-    const finding = compareRead(read, valuesField, new Set(run.replicas.valuesAt(read.node, arrival)))
-    if (finding.kind === 'fails') return finding
+    const compareAt = (event: TraceEvent): Finding =>
+      compareRead(read, valuesField, new Set(run.replicas.valuesAt(read.node, event)))
+    const finding = compareAt(arrival)
+    if (finding.kind !== 'fails') continue
+    yield { finding, isStateStale: maySkipReads && compareAt(findLastEffect(run, arrival)).kind === 'holds' }
   }
-  return holds
+}
+
+/** The last event of a delivery's call, including the changes that the observer saw right after it. */
+function findLastEffect({ trace: { events } }: Run, arrival: TraceEvent): TraceEvent {
+  let last = arrival
+  for (let id = arrival.id + 1; events[id]?.at === arrival.at; id++)
+    if (events[id]?.cause === arrival.id) last = events[id] as TraceEvent
+  return last
 }
 
 function compareRead(read: Operation, valuesField: string, state: Set<Value>): Finding {
