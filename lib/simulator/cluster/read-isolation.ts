@@ -3,15 +3,18 @@
 
 import { type Micros, toMicros } from './event-queue.ts'
 
-type Timer = {
+export type TimerSetting = { ms: number; dueAt: Micros }
+
+type Timer = TimerSetting & {
   id: number
-  ms: number
-  dueAt: Micros
   /** `claimed` means that a read set it, and the node has received a message since then. */
   owner: 'node' | 'read' | 'claimed'
   /** The pending timers that share one read, which follows the last of them. Undefined if this timer needs no read. */
   group: Set<Timer> | undefined
 }
+
+/** A timer that a read canceled, and the IDs of the timers that the read had set by then. */
+type Cancellation = { timer: Timer; setBefore: Set<number> }
 
 /** Delays in a range of about 20% count together, so that random delays don't each need a read. */
 const getDelayClass = (ms: number): number => Math.floor(4 * Math.log2(ms + 1))
@@ -31,7 +34,7 @@ export class ReadIsolation {
   readonly #sinceMessage = new Set<Timer>()
   /** Those that reads have set since its last message or timer of its own. */
   readonly #sinceEvent = new Set<Timer>()
-  readonly #canceledByRead: Timer[] = []
+  readonly #canceledByRead: Cancellation[] = []
   /** False for Go, which has one wake-up for all of its timers. Moving that would delay the others. */
   readonly #movesTimers: boolean
 
@@ -39,30 +42,22 @@ export class ReadIsolation {
     this.#movesTimers = movesTimers
   }
 
-  /** Returns when the timer is due. If a read has canceled a similar timer, this restarts it, and keeps its due time. */
-  add(id: number, ms: number, dueAt: Micros, isByRead: boolean): Micros {
-    // A timer with jitter restarts with another delay. Go's new wake-up replaces the old one, unless it's earlier.
-    const index = this.#canceledByRead.findIndex((other) =>
-      this.#movesTimers ? other.ms <= 2 * ms && ms <= 2 * other.ms : dueAt >= other.dueAt - wakeUpError,
-    )
-    const [restarted] = index === -1 ? [] : this.#canceledByRead.splice(index, 1)
-    const timer = restarted ?? { id, ms, dueAt, owner: isByRead ? 'read' : 'node', group: undefined }
-    timer.id = id
-    this.#timers.set(id, timer)
-    if (isByRead && !restarted) {
-      this.#sinceMessage.add(timer)
-      this.#sinceEvent.add(timer)
-    }
-    if (!this.#movesTimers) timer.dueAt = dueAt
-    return timer.dueAt
+  /** Adds a timer that the node set outside a read. */
+  add(id: number, { ms, dueAt }: TimerSetting): void {
+    this.#timers.set(id, { id, ms, dueAt, owner: 'node', group: undefined })
   }
 
   /** Returns whether the observer should read the node after this event, because it was waiting for the canceled timer. */
-  cancel(id: number, isByRead: boolean): boolean {
+  cancel(id: number): boolean {
     const timer = this.#timers.get(id)
     this.#timers.delete(id)
-    if (timer && isByRead) this.#canceledByRead.push(timer)
-    return timer !== undefined && !isByRead && leaveGroup(timer)
+    return timer !== undefined && leaveGroup(timer)
+  }
+
+  cancelInRead(id: number, setBefore: Iterable<number>): void {
+    const timer = this.#timers.get(id)
+    this.#timers.delete(id)
+    if (timer) this.#canceledByRead.push({ timer, setBefore: new Set(setBefore) })
   }
 
   /** Whether `claim` has moved the timer to after `now`. Go's wake-up may fire early. */
@@ -70,8 +65,47 @@ export class ReadIsolation {
     return this.#movesTimers && (this.#timers.get(id)?.dueAt ?? now) > now
   }
 
-  endRead(): void {
-    for (const timer of this.#canceledByRead.splice(0)) leaveGroup(timer)
+  /** Adds the timers that a read has left. One that restarts a timer that the read canceled gets that timer's due time. */
+  endRead(settings: Map<number, TimerSetting>): void {
+    // Any timer with the same delay could be the real restart, so it needs a read if the canceled timer did.
+    const groupsByDelay = new Map<number, Set<Timer> | undefined>()
+    for (const cancellation of this.#canceledByRead.splice(0)) {
+      const canceled = cancellation.timer
+      const restart = this.#findRestart(cancellation, settings)
+      if (restart === undefined) {
+        leaveGroup(canceled)
+        continue
+      }
+      const [id, setting] = restart
+      if (this.#movesTimers) setting.dueAt = canceled.dueAt
+      else canceled.dueAt = setting.dueAt
+      canceled.id = id
+      this.#timers.set(id, canceled)
+      groupsByDelay.set(setting.ms, canceled.owner === 'node' ? new Set() : canceled.group)
+    }
+    for (const [id, { ms, dueAt }] of settings) {
+      if (this.#timers.has(id)) continue
+      const timer: Timer = { id, ms, dueAt, owner: 'read', group: groupsByDelay.get(ms) }
+      timer.group?.add(timer)
+      this.#timers.set(id, timer)
+      this.#sinceMessage.add(timer)
+      this.#sinceEvent.add(timer)
+    }
+  }
+
+  /**
+   * A restart usually comes after its cancellation, and has the same delay, unless it has jitter. Go's new wake-up replaces
+   * the old one, unless it's earlier.
+   */
+  #findRestart(
+    { timer, setBefore }: Cancellation,
+    settings: Map<number, TimerSetting>,
+  ): [number, TimerSetting] | undefined {
+    const isSimilar = ({ ms, dueAt }: TimerSetting): boolean =>
+      this.#movesTimers ? timer.ms <= 2 * ms && ms <= 2 * timer.ms : dueAt >= timer.dueAt - wakeUpError
+    const similar = [...settings].filter(([id, setting]) => !this.#timers.has(id) && isSimilar(setting))
+    const later = similar.filter(([id]) => !setBefore.has(id))
+    return later.find(([, { ms }]) => ms === timer.ms) ?? later[0] ?? similar.at(-1)
   }
 
   /**

@@ -21,7 +21,6 @@ import * as events from './events.ts'
 import type { FaultContext } from './faults.ts'
 import { SimNetwork } from './network.ts'
 import { type SimContext, SimNode } from './node.ts'
-import type { Observation } from './observer.ts'
 import { type PlanExtension, PlanScheduler } from './plan-scheduler.ts'
 import { type NodeProgram, RunAborted, type UncaughtError } from './program.ts'
 import type { Recorder, UntimedEvent } from './recorder.ts'
@@ -170,6 +169,10 @@ export class Simulation implements SimContext {
       }
     }
     const { message, messageId } = inFlight
+    if (node.needsReadBefore(message)) {
+      this.#catchUp(node)
+      if (this.#end !== undefined) return
+    }
     const delivered = this.#recorder.record(events.createDeliverEvent(inFlight, this.#nowMs))
     this.#receiving = { message, messageId, causeId: delivered }
     this.#callProgram(node, createRecordedCause(delivered), getHandlerLabel(message.body.type), () =>
@@ -200,26 +203,36 @@ export class Simulation implements SimContext {
       run()
       node.drainMicrotasks()
       if (this.#end !== undefined) return
-      for (const observation of this.#observe(node)) {
-        const causeId = cause.resolveId()
-        this.#recorder.record(events.createObservationEvent(observation, node.id, causeId, this.#nowMs))
-        const exceeded = this.#budget.countObservation(observation)
-        if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
-      }
+      this.#observe(node, cause)
       this.#flushBufferedSends(node)
     } catch (error) {
       if (!(error instanceof RunAborted)) throw error
     }
   }
 
-  #observe(node: SimNode): Observation[] {
-    if (this.#readLabel === undefined) return []
+  /** Records what changed in the timers that no read followed. Any of them may be the cause, so the changes have none. */
+  #catchUp(node: SimNode): void {
+    try {
+      this.#observe(node, undefined)
+    } catch (error) {
+      if (!(error instanceof RunAborted)) throw error
+    }
+  }
+
+  /** Reads the node and records its changes, either after the event `cause`, or to make up for a skipped read. */
+  #observe(node: SimNode, cause: EventCause | undefined): void {
+    if (this.#readLabel === undefined) return
     const activity = this.#activity
     this.#activity = this.#readLabel
     this.#recorder.beforeRead?.(node.id, this.#readLabel, this.#nowMs)
-    const observations = node.observe()
+    const observations = cause ? node.observe() : node.catchUp()
     this.#activity = activity
-    return observations
+    for (const observation of observations) {
+      const causeId = cause?.resolveId()
+      this.#recorder.record(events.createObservationEvent(observation, node.id, causeId, this.#nowMs))
+      const exceeded = this.#budget.countObservation(observation)
+      if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
+    }
   }
 
   // SimContext implementation

@@ -1,5 +1,4 @@
 import { assert, describe, expect, it } from 'vitest'
-import { evaluateRun } from '../../../lib/grading/evaluate/evaluate.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
@@ -7,6 +6,7 @@ import { replayAndConfirm, replayPlan } from '../../../lib/playground/play/repla
 import { createPlaygroundPlan } from '../../../lib/playground/play/setup.ts'
 import { parseRunId } from '../../../lib/report/run-id.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
+import { hasMissedChange } from '../../../lib/rules/checks/values/reads.ts'
 import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
@@ -68,6 +68,10 @@ describe('a correct node whose input arms a timer that logs, and one that applie
     ['10 ms and 50 ms', logAndBatch],
     ['0 ms and 200 ms', 'arm(log, 0); arm(apply, 200)'],
     ['a random time and 50 ms', 'arm(log, 5 * Math.random()); arm(apply, 50)'],
+    [
+      '10 ms each, one of which any input restarts',
+      'clearTimeout(apply.t); setTimeout(log, 10); apply.t = setTimeout(apply, 10)',
+    ],
     ['20 ms each, which any input restarts', 'debounce(log, 20); debounce(apply, 20)'],
   ])('passes a replay with delays of %s', async (_, onLine) => {
     const { options, listRepeats } = await createNode(onLine)
@@ -137,10 +141,7 @@ describe('a buggy node', () => {
   it('fails for its own bug, and not for the read that we skipped', async () => {
     const { options, traces } = await createNode(logAndBatch, retryTooFast)
     const { report } = await replay(options, runId)
-    const { findings } = evaluateRun(options.grader, new Run(traces[0] as Trace))
-    expect(findings.map(({ finding }) => finding.kind === 'fails' && finding.reason)).toContain(
-      'read-has-extra-value',
-    )
+    expect(hasMissedChange(new Run(traces[0] as Trace))).toBe(true)
     expect(report.verdict).toBe('violated')
     expect(report.checks.map(({ reason }) => reason)).not.toContain('read-has-extra-value')
   })
