@@ -3,7 +3,7 @@ import { binomialBounds, chernoffBound, lgamma } from '#statistics'
 import { computeSingleSenderMiss, findSingleSenderFanout, solveInfectForever } from '#theory'
 import type { Operation } from '#trace'
 
-/** The probability that one statistical test rejects a correct program. Grading runs two for each of 17 parameter sets. */
+/** The probability that one statistical test rejects a correct program. Grading runs two for each of 18 parameter sets. */
 const errorRate = 2e-8
 
 /** Identical results fail only if they are less probable than this. */

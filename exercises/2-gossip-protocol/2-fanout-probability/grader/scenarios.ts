@@ -69,6 +69,8 @@ const simulations = [
   // The fanout covers every peer, so there's no randomness.
   simulate({ nodes: 2, fanout: 1, rounds: 1, trials: 20 }),
   simulate({ nodes: 6, fanout: 5, rounds: 3, trials: 20 }),
+  // Two rounds inform at most four nodes, so no trial succeeds, and there are no rounds to average.
+  simulate({ nodes: 5, fanout: 1, rounds: 2, trials: 20 }),
 ]
 
 /**

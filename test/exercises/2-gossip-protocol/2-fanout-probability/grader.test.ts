@@ -16,8 +16,11 @@ import averagesFailures from '../../../../solutions/2-gossip-protocol/2-fanout-p
 import forwardOnce from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
 import solution from '../../../../solutions/2-gossip-protocol/2-fanout-probability/solution.ts'
 import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { expectNumbers } from '../../../support/numbers.ts'
-import { buildScenarioPlan } from '../../../support/task-grading.ts'
+import { rewriteReplies } from '../../../support/rewrite-replies.ts'
+import { runPlan } from '../../../support/run.ts'
+import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
 import { findMinFanout } from './calculator.ts'
 
 const taskText = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/README.md', 'utf8')
@@ -104,4 +107,19 @@ it.each([
 ])('the simulation check %s', (_, main, rate) => {
   const { evaluate } = getCheck(grader, 'simulations')
   expect(measureFailureRate(grader, main, 'simulations', evaluate, 4)).toBe(rate)
+})
+
+it.each([
+  ['null', null, []],
+  ['0', 0, []],
+  ['an error', 'error', ['protocol']],
+])('grades a node that replies with %s if no trial succeeds', (_, average, failed) => {
+  const program: ProgramMain = (node) =>
+    rewriteReplies(solution, 'simulate_gossip', (reply) => {
+      if (reply.delivery_rate !== 0) return reply
+      if (average === 'error') throw node.error(13)
+      return { ...reply, avg_rounds_to_all: average }
+    })(node)
+  const run = runPlan(program, buildScenarioPlan(grader, 'simulations'))
+  expect(findFailedChecks(grader, run)).toEqual(failed)
 })
