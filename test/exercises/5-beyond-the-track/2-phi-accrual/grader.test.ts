@@ -6,6 +6,7 @@ import {
 import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import solution from '../../../../solutions/5-beyond-the-track/2-phi-accrual/solution.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 
@@ -73,5 +74,42 @@ it.each([
     node.on('heartbeats', () => {})
   }
   const plan = { ...buildScenarioPlan(grader, 'fault-free'), polls: [] }
+  expect(findFailedChecks(grader, runPlan(program, plan))).toEqual(failed)
+})
+
+it.each([
+  ['fails if it replies first', false, ['phi']],
+  ['passes if it applies them before it replies', true, []],
+])('a node that queues tables for 1 ms %s, as README.md says', (_, appliesFirst, failed) => {
+  const program = (node: Node) => {
+    const queue: (() => unknown)[] = []
+    const applyQueued = () => {
+      for (const apply of queue.splice(0)) apply()
+    }
+    solution({
+      ...node,
+      on: (type, handler) =>
+        node.on(type, (body, message) => {
+          if (type === 'heartbeats') {
+            queue.push(() => handler(body, message))
+            node.after(1, applyQueued)
+            return undefined
+          }
+          if (appliesFirst) applyQueued()
+          return handler(body, message)
+        }),
+    })
+  }
+  // Each request arrives half a millisecond after a table.
+  const polls = [{ from: 1010.5, everyMs: 1000, rounds: [[{ type: 'suspicion', threshold: 1 }]] }]
+  const latency = { kind: 'constant', ms: 10 } as const
+  const plan = {
+    ...buildScenarioPlan(grader, 'restart'),
+    startSpreadMs: 0,
+    loss: 0,
+    faults: [],
+    latency,
+    polls,
+  }
   expect(findFailedChecks(grader, runPlan(program, plan))).toEqual(failed)
 })
