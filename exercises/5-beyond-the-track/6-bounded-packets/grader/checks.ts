@@ -29,6 +29,7 @@ import {
   listQuietIntervals,
   listWinners,
   type QuietInterval,
+  type TimedWrite,
 } from './model.ts'
 
 /** How far a write's `ts` may be from its node's clock. A hybrid clock runs ahead during a burst. */
@@ -111,11 +112,17 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
     const restart = findRestartBefore(run, write)
     const causeClause = causeClauses[cause] ?? 'the last fault'
     const held = actual === undefined ? 'no value' : format.value(actual)
+    const rival = findTiedWrite(run, write, actual, deadline)
+    const missing = { write, node, deadline }
+    const path = rival
+      ? [describeTimedWrite(rival), ...explainMissing(run, missing, describeTimedWrite(write))]
+      : explainMissing(run, missing)
     yield fail({
       reason: restart && node !== write.node ? 'write-after-restart-missing' : 'not-converged',
       message:
         `${format.time(withinMs)} after ${causeClause}, every node should have ${formatKeyValue(write)}. ` +
-        `${node} had ${held} at ${format.time(at)}.`,
+        `${node} had ${held} at ${format.time(at)}.` +
+        (rival ? ` ${describeTie(write, rival)}` : ''),
       at: deadline,
       key,
       // An entry ID only identifies events for an observed key.
@@ -123,10 +130,35 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
       nodes: [node],
       expected: write.value,
       actual,
-      steps: [...describeRestart(run, write), ...explainMissing(run, { write, node, deadline })],
+      steps: [...describeRestart(run, write), ...path],
     })
   }
 }
+
+/** The write that lost a tie with `winner`, if that is where the value `held` came from. */
+function findTiedWrite(
+  run: Run,
+  winner: TimedWrite,
+  held: Json | undefined,
+  deadline: number,
+): TimedWrite | undefined {
+  if (held === undefined) return undefined
+  const heldId = formatStoreEntry(winner.key, held)
+  return getWrites(run).findLast(
+    ({ entryId, ts, received }) => entryId === heldId && ts === winner.ts && received.at <= deadline,
+  )
+}
+
+function describeTie(winner: TimedWrite, loser: TimedWrite): string {
+  const rule =
+    winner.node === loser.node
+      ? `${winner.node} accepted both, so the later one wins`
+      : `The higher node ID wins, and "${winner.node}" > "${loser.node}"`
+  return `The two writes tie, because both replies had ts ${winner.ts}. ${rule}.`
+}
+
+const describeTimedWrite = (write: TimedWrite): Step =>
+  step.decisive(describeWrite(write, ` and got ts ${write.ts}`))
 
 /** The replies' timestamps decide which write should win. If a node stored another, then the replicas may be right. */
 function* findMisreportedTimestamps(run: Run, key: string) {
@@ -170,7 +202,7 @@ function* findOldTimestamps(run: Run, interval: QuietInterval, withinMs: number)
         actual: old.ts,
         steps: [
           describeWrite(old, ` and got ts ${old.ts}`),
-          step.decisive(describeWrite(write, ` and got ts ${ts}`)),
+          describeTimedWrite(write),
           heard && step.cause(step.received(heard)),
           step.decisive(step.replied(read)),
         ],

@@ -90,9 +90,13 @@ export function findGap(run: Run, missing: MissingWrite): Gap | undefined {
   return undefined
 }
 
-export function explainMissing(run: Run, missing: MissingWrite): Step[] {
+/** The steps start with `written`, which shows the write. */
+export function explainMissing(
+  run: Run,
+  missing: MissingWrite,
+  written = describeWrite(missing.write),
+): Step[] {
   const { write, node, deadline } = missing
-  const written = describeWrite(write)
   const label = formatKeyValue(write)
   const subject = { node, value: write.entryId }
   const crash = run.events('crash').findLast((event) => event.node === node && event.at < deadline)

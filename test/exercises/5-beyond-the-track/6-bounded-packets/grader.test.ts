@@ -1,4 +1,5 @@
-import { assert, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
+import type { Body, Json } from '#trace'
 import { converges } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/checks.ts'
 import { findOversizedMessage } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/explain.ts'
 import grader from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/grader.ts'
@@ -12,6 +13,8 @@ import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { planRuns } from '../../../../lib/rules/grader/planned-runs.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/5-beyond-the-track/6-bounded-packets/solution.ts'
+import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { setUpMutants } from '../../../support/mutants.ts'
 import { rewriteReplies } from '../../../support/rewrite-replies.ts'
 import { runPlan } from '../../../support/run.ts'
@@ -53,6 +56,58 @@ it('blames a reply with the wrong ts, and not the replicas that go by the stored
     { ...plan, operations: [write('n1', 1), write('n1', 2), write('n2', 3)], until: 31_000 },
   )
   expect(applyRule(converges, run)).toMatchObject({ reason: 'misreported-timestamp' })
+})
+
+describe('a node that has the losing write', () => {
+  const write = (at: number, node: string, value: number) => ({
+    at,
+    client: `c${value}`,
+    node,
+    body: { type: 'write', key: 'x', value },
+  })
+  const roundDown = (reply: Body) => ({ ...reply, ts: Math.floor(Number(reply.ts)) })
+  const withWholeSeconds = (main: ProgramMain) =>
+    rewriteReplies(rewriteReplies(main, 'write', roundDown), 'kv_read', roundDown)
+  const isolated: ProgramMain = (node) => solution({ ...node, send() {} })
+  const keepsFirstWrite: ProgramMain = (node) => {
+    let first: Json | undefined
+    const ts = node.now() / 1000 + 1
+    node.on('write', ({ value }) => {
+      first ??= value
+      return { type: 'write_ok', ts }
+    })
+    node.on('kv_read', ({ key }) => {
+      if (first === undefined || key !== 'x') throw node.error(20)
+      return { type: 'kv_read_ok', key, value: first, ts }
+    })
+  }
+
+  function explain(main: ProgramMain, operations: Plan['operations']) {
+    const plan = { ...createPlaygroundPlan(grader, { nodes: 2, seed: 1 }), operations, until: 32_000 }
+    const run = runPlan(withWholeSeconds(main), plan)
+    const { message, steps } = expectFailure(applyRule(converges, run))
+    return { message, writes: steps.map(({ text }) => text).filter((text) => text.includes(' wrote ')) }
+  }
+
+  // The playground's clocks start at 100 s.
+  it('is told of the tie, if it orders writes by a finer clock than it reports', () => {
+    const { message, writes } = explain(solution, [write(100, 'n2', 1), write(101, 'n1', 2)])
+    expect(message).toContain('both replies had ts 100. The higher node ID wins, and "n2" > "n1".')
+    expect(writes.toSorted()).toEqual([
+      'c1 wrote "x" = 1 to n2 and got ts 100.',
+      'c2 wrote "x" = 2 to n1 and got ts 100.',
+    ])
+  })
+
+  it("is told that the later of one node's tied writes wins", () => {
+    const { message } = explain(keepsFirstWrite, [write(100, 'n1', 1), write(200, 'n1', 2)])
+    expect(message).toContain('n1 accepted both, so the later one wins.')
+  })
+
+  it('hears of no tie if the timestamps differ', () => {
+    const { message } = explain(isolated, [write(100, 'n2', 1), write(1100, 'n1', 2)])
+    expect(message).toMatch(/n2 had 1 at [\d.]+ s\.$/)
+  })
 })
 
 it("doesn't count a slow repair as idle traffic", async () => {
