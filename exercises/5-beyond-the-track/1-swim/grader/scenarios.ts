@@ -83,6 +83,30 @@ function planUntilLastDrop(_: Rng, { nodes, network }: Swarm) {
 
 const stallFrom = (node: string, from: number): Fault => ({ kind: 'pause', node, from, to: from + stallMs })
 
+/**
+ * Twenty nodes restart, five at a time, which leaves more changed entries than fit in a message. Restarts do that without
+ * risk to a correct program, because it may drop a node that has crashed. The other five nodes then stall in pairs.
+ */
+function planStallsAfterRestarts(rng: Rng) {
+  const nodes = nodeIds(25)
+  const shuffled = toShuffled(rng, nodes)
+  const [restarted, live] = [shuffled.slice(0, 20), shuffled.slice(20)]
+  const restarts = restarted.map((node, index): Fault => {
+    const at = 500 + 4000 * Math.floor(index / 5)
+    return { kind: 'crash', node, at, restartAt: at + 3900 }
+  })
+  // The restarts are old news by then.
+  const firstStallAt = 25_000
+  // A node that stalled sooner could still be waiting for the last pair's refutations, and resume too late for them.
+  const everyMs = suspicionMs + 2000
+  // If old updates crowd out refutations, a little under half of the stalls end in a drop.
+  const pairCount = 6
+  const stalls = times(2 * pairCount, (index) =>
+    stallFrom(live[index % live.length], firstStallAt + everyMs * Math.floor(index / 2)),
+  )
+  return plan({ nodes, faults: [...restarts, ...stalls], readAt: firstStallAt + everyMs * pairCount + 2000 })
+}
+
 /** The node stalls and loses the messages that `peer` sends meanwhile, so it resumes with an outdated list. */
 const fallBehind = (node: string, peer: string, from: number): Fault[] => [
   // The link comes first, so that it heals before the node resumes.
@@ -269,6 +293,11 @@ export const scenarios: Scenario[] = [
         { kind: 'crash', node: member, at: restartAt + stallMs + 5 },
       ])
     },
+  },
+  {
+    name: 'old-updates',
+    title: '25 nodes; 20 of them restart, five at a time. Then the others stall for 4 s, two at a time.',
+    plan: planStallsAfterRestarts,
   },
 ]
 
