@@ -69,9 +69,10 @@ const simulations = [
   // The fanout covers every peer, so there's no randomness.
   simulate({ nodes: 2, fanout: 1, rounds: 1, trials: 20 }),
   simulate({ nodes: 6, fanout: 5, rounds: 3, trials: 20 }),
-  // Two rounds inform at most four nodes, so no trial succeeds, and there are no rounds to average.
-  simulate({ nodes: 5, fanout: 1, rounds: 2, trials: 20 }),
 ]
+
+/** Two rounds inform at most four nodes, so no trial succeeds, and there are no rounds to average. */
+const hopelessSimulation = simulate({ nodes: 5, fanout: 1, rounds: 2, trials: 20 })
 
 /**
  * A program that runs far fewer trials than requested is too noisy for about half of these. The clusters are tiny, so that
@@ -159,7 +160,10 @@ export const scenarios: Scenario[] = [
     name: 'simulations',
     title: 'One node runs repeated gossip simulations.',
     plan: (rng) =>
-      planScript(toShuffled(rng, [...simulations, ...times(4, () => drawSimulation(rng))].flat())),
+      planScript([
+        ...toShuffled(rng, [...simulations, ...times(4, () => drawSimulation(rng))].flat()),
+        ...hopelessSimulation,
+      ]),
   },
   {
     name: 'all-nodes',
