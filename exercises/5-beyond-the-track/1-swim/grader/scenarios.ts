@@ -102,7 +102,7 @@ function planStallsAfterRestarts(rng: Rng) {
   // If old updates crowd out refutations, a little under half of the stalls end in a drop.
   const pairCount = 6
   const stalls = times(2 * pairCount, (index) =>
-    stallFrom(live[index % live.length], firstStallAt + everyMs * Math.floor(index / 2)),
+    stallFrom(live[index % live.length] as string, firstStallAt + everyMs * Math.floor(index / 2)),
   )
   return plan({ nodes, faults: [...restarts, ...stalls], readAt: firstStallAt + everyMs * pairCount + 2000 })
 }

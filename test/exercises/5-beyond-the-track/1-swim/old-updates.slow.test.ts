@@ -15,14 +15,18 @@ const plans = Array.from({ length: 10 }, (_, index) => planRuns(grader, index + 
   .flat()
   .flatMap(({ plan }) => (plan.scenario === 'old-updates' ? plan : []))
 
-const roundRobin = readFileSync('solutions/5-beyond-the-track/1-swim/variants/round-robin.ts', 'utf8')
-const renewsEqualUpdates = roundRobin.replace(
+const edit = (file: string, from: string, to: string) =>
+  readFileSync(`solutions/5-beyond-the-track/1-swim/${file}`, 'utf8').replace(from, to)
+
+const storesEqualUpdates = edit('solution.ts', '] > precedence[', '] >= precedence[')
+const renewsEqualUpdates = edit(
+  'variants/round-robin.ts',
   'if (order <= 0) return',
   'if (order === 0 && incarnation > 0) current.sendsLeft = sendsLeft\n$&',
 )
 
 it.each([
-  ['counts an equal update as news', readProgram('5.1-equal-update-counts-as-news'), ['no-false-drops']],
+  ['counts an equal update as news', storesEqualUpdates, ['no-false-drops']],
   ['prefers its oldest updates', readProgram('5.1-oldest-updates-fill-the-message'), ['no-false-drops']],
   ['restarts the send count of an equal update', renewsEqualUpdates, ['no-false-drops']],
   ['prefers its least-sent updates', readProgram('5.1-least-sent-first'), []],

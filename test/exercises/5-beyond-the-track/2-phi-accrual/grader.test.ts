@@ -86,7 +86,7 @@ it.each([
     const applyQueued = () => {
       for (const apply of queue.splice(0)) apply()
     }
-    solution({
+    const queueing: Node = {
       ...node,
       on: (type, handler) =>
         node.on(type, (body, message) => {
@@ -98,7 +98,8 @@ it.each([
           if (appliesFirst) applyQueued()
           return handler(body, message)
         }),
-    })
+    }
+    solution(queueing)
   }
   // Each request arrives half a millisecond after a table.
   const polls = [{ from: 1010.5, everyMs: 1000, rounds: [[{ type: 'suspicion', threshold: 1 }]] }]
