@@ -81,12 +81,16 @@ const arrow = z.object({
 
 const nodeChange = z.object({ node: string, text: string, isVariable: flag })
 
+const columnRange = z.object({ from: count, to: count })
+
 const excerptLine = z.object({
   line: count,
   text: string,
   hasRun: flag,
   /** The columns of the first part that didn't run, such as the `return` after a false condition. */
-  skipped: z.object({ from: count, to: count }).optional(),
+  skipped: columnRange.optional(),
+  /** The other parts that didn't run, from left to right. */
+  alsoSkipped: z.array(columnRange).optional(),
   /** What the line changed, sent or compared, such as "removed 7 from outbox". */
   notes: strings,
 })

@@ -1,6 +1,6 @@
 import type { CodeLine, RecordedCall, SourcePosition } from '../../runtime/program/code-recording.ts'
 import type { CallIndex } from './calls.ts'
-import { listSkippedRanges } from './source-index.ts'
+import { hasRunAt } from './source-index.ts'
 
 /** The loops that a call reached without ever entering their bodies. `collection` is the code of what they loop over. */
 export function listEmptyLoops(
@@ -10,13 +10,10 @@ export function listEmptyLoops(
   // An exception can stop a loop before its first item, too.
   if (calls.mayHaveThrown(call)) return []
   return Object.entries(calls.recording.outlines).flatMap(([file, outline]) => {
-    const hasRun = ({ line, column }: SourcePosition) => {
-      const executed = call.lines.find((other) => other.file === file && other.line === line)
-      return (
-        executed &&
-        !listSkippedRanges(executed, outline).some(({ from, to }) => from <= column && column < to)
-      )
-    }
+    // A later line of a chain is reached even if its callback never starts.
+    const hasRun = (position: SourcePosition) =>
+      call.lines.some((other) => other.file === file && other.line === position.line) &&
+      hasRunAt(position, file, call, calls.recording)
     return (outline?.loops ?? [])
       .filter(({ start, body }) => hasRun(start) && !hasRun(body))
       .map(({ line, collection }) => ({ line: { file, line }, collection }))

@@ -95,10 +95,13 @@ function buildExcerpt(
   const nameFile = ({ file }: CodeLine) =>
     path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/')
   const findSkipped = (line: IndexedLine) => {
-    const executed = call.lines.find((other) => source.get(other) === line)
-    const ranges = executed ? listSkippedRanges(executed, recording.outlines[line.file]) : []
-    const [first] = ranges.sort((a, b) => a.from - b.from)
-    return first && { skipped: { from: first.from, to: Math.min(first.to, line.text.length) } }
+    const ranges = listSkippedRanges(line, call, recording.outlines).sort(
+      (a, b) => a.from - b.from || b.to - a.to,
+    )
+    const [skipped, ...alsoSkipped] = ranges
+      .filter(({ from }, index) => ranges.slice(0, index).every(({ to }) => to <= from))
+      .map(({ from, to }) => ({ from, to: Math.min(to, line.text.length) }))
+    return skipped && { skipped, ...(alsoSkipped.length > 0 && { alsoSkipped }) }
   }
   const describeLine = (line: IndexedLine) => ({
     line: line.line,

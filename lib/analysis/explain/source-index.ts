@@ -7,6 +7,7 @@ import type {
   RecordedCall,
   RecordedCode,
   SourceOutline,
+  SourcePosition,
 } from '../../runtime/program/code-recording.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 
@@ -195,17 +196,57 @@ export class SourceIndex {
   }
 }
 
-/** The parts of an executed line that didn't run, such as the `return` after a false condition. They may overlap. */
-export function listSkippedRanges(
+/** The parts of an executed line that didn't start, such as the `return` after a false condition. */
+function listUnstartedParts(
   { line, statements = [] }: ExecutedLine,
   outline: SourceOutline | undefined,
 ): ColumnRange[] {
   const started = statements.filter(({ hasStarted }) => hasStarted).map(({ column }) => column)
-  return statements.flatMap(({ column }) => {
-    const range = outline?.statements.find((other) => other.line === line && other.from === column)
+  const ranges = outline?.statements.filter((other) => other.line === line) ?? []
+  return statements.flatMap(({ column, isOperand }) => {
+    // An operand that starts with a parenthesis is counted at its first part.
+    const range = isOperand
+      ? maxBy(
+          ranges.filter((other) => other.isOperand && other.from <= column && column < other.to),
+          ({ from }) => from,
+        )
+      : ranges.find(({ from }) => from === column)
     // A callback runs without the statement around it, which registered it.
     if (!range || started.some((other) => range.from <= other && other < range.to)) return []
     const mayHaveResumed = range.canResume && started.every((other) => other > column)
     return mayHaveResumed ? [] : { from: range.from, to: range.to }
   })
+}
+
+/** The parts that didn't run, of a line that ran in a call. They may overlap. */
+export function listSkippedRanges(
+  { file, line }: CodeLine,
+  { lines, continuationLines = [] }: RecordedCall,
+  outlines: RecordedCode['outlines'],
+): ColumnRange[] {
+  const isHere = (other: CodeLine) => other.file === file && other.line === line
+  const executed = lines.find(isHere)
+  if (executed) return listUnstartedParts(executed, outlines[file])
+  // If an operand had started on a later line of a statement, that line would be among the executed ones.
+  const mayHaveResumed = !lines.some((other) => other.file === file && other.line < line)
+  const parts = continuationLines.some(isHere) ? (outlines[file]?.statements ?? []) : []
+  return parts
+    .filter((part) => part.line === line && part.isOperand && !(part.canResume && mayHaveResumed))
+    .map(({ from, to }) => ({ from, to }))
+}
+
+/** Whether the code at a position is on a line that ran in a call, outside the parts that didn't. */
+export function hasRunAt(
+  { line, column }: SourcePosition,
+  file: string,
+  call: RecordedCall,
+  recording: RecordedCode,
+): boolean {
+  const ran = [...call.lines, ...(call.continuationLines ?? [])]
+  return (
+    ran.some((other) => other.file === file && other.line === line) &&
+    !listSkippedRanges({ file, line }, call, recording.outlines).some(
+      ({ from, to }) => from <= column && column < to,
+    )
+  )
 }

@@ -18,6 +18,7 @@ import type { CallIndex, CodeTimer } from './calls.ts'
 import { findCrashLocals } from './crash-locals.ts'
 import { listEmptyLoops } from './empty-loops.ts'
 import { selectLocals } from './locals.ts'
+import { listSkippedAssignments } from './skipped-assignments.ts'
 import { findDiscardedReply, type Subject } from './subject.ts'
 import { findPart, formatSnapshot, type RecordedEdit, type Snapshot } from './variable-edits.ts'
 
@@ -119,6 +120,14 @@ export function annotateCall(call: RecordedCall, calls: CallIndex, subject?: Sub
   const locals = findCrashLocals(call, calls) ?? selectLocals(call.locals ?? [], passTests)
   const values = listValues(call, locals, calls)
   return [
+    // This comes first, because without color nothing else shows it.
+    ...listSkippedAssignments(call, calls).map(
+      ({ line, operator }): LineNote => ({
+        line,
+        text: `right side of ${operator} skipped`,
+        kind: 'operand',
+      }),
+    ),
     ...effects.flatMap(({ line, text }): LineNote[] => (line ? [{ line, text, kind: 'effect' }] : [])),
     ...listEmptyLoops(call, calls).map(({ line, collection }): LineNote => {
       const isShort = collection.length <= maxLabelLength && !collection.includes('\n')

@@ -6,7 +6,7 @@ export type CodeLine = { file: string; line: number }
 export type ExecutedLine = CodeLine & {
   /** How often the line's most frequent statement ran. */
   count: number
-  /** The line's statements, arrow bodies and short-circuited calls (operands), by first column. Absent if all started. */
+  /** The line's statements, arrow bodies and operands that a short circuit may skip, by first column. Absent if all started. */
   statements?: { column: number; hasStarted: boolean; isOperand?: boolean }[]
 }
 
@@ -75,12 +75,14 @@ export type SourceOutline = {
   tokens: { [line: number]: SyntaxToken[] }
   functions: { first: number; last: number }[]
   /** Statements, arrow bodies and operands, each on its first line. One that `canResume` has an `await` or a `yield`. */
-  statements: (ColumnRange & { line: number; canResume: boolean })[]
+  statements: (ColumnRange & { line: number; canResume: boolean; isOperand?: boolean })[]
   /**
    * Each `for…of`, `for…in` and `forEach`, with the code of its collection and the first statement of its body. `line` has
    * the `for` or the `forEach`, which may end a chain of calls.
    */
   loops: { start: SourcePosition; line: number; body: SourcePosition; collection: string }[]
+  /** Each `&&=`, `||=` and `??=`, with the start of its right side, inside any parentheses. */
+  logicalAssignments: { start: SourcePosition; operator: string; right: SourcePosition }[]
   reusedNames: string[]
 }
 

@@ -47,3 +47,8 @@ export function applyEdits(code: string, edits: Edit[]): string {
   }
   return result + code.slice(position)
 }
+
+/** Whether a node is an assignment that may skip its right side. */
+export function isLogicalAssignment({ operator }: { type: string; operator?: string }): boolean {
+  return operator === '&&=' || operator === '||=' || operator === '??='
+}

@@ -1,5 +1,6 @@
 import type {
   AnyNode,
+  AssignmentExpression,
   BlockStatement,
   CallExpression,
   CatchClause,
@@ -13,7 +14,7 @@ import { parseBundle } from '../program/parse-bundle.ts'
 import { probeName as probe } from '../program/probe-api.ts'
 import { nodeJsHeader } from '../program/script.ts'
 import type { Bundle } from '../program/source-location.ts'
-import { applyEdits, listNodes } from '../program/syntax-tree.ts'
+import { applyEdits, isLogicalAssignment, listNodes } from '../program/syntax-tree.ts'
 import { listBoundNames, listInputs } from './bindings.ts'
 import { reportContinuationLine } from './continuation-lines.ts'
 import { findEffect } from './effects.ts'
@@ -151,6 +152,8 @@ function instrumentByType(editor: NodeEditor) {
       return
     case 'LogicalExpression':
       return node.right.type === 'CallExpression' && countOperand(node.right, editor)
+    case 'AssignmentExpression':
+      return isLogicalAssignment(node) && countRightSide(node, editor)
     case 'CallExpression':
       return reportArguments(node, editor)
     case 'CatchClause':
@@ -200,9 +203,19 @@ function countCondition(elseIf: IfStatement, { table, wrap }: NodeEditor): void 
   wrap(elseIf, (site) => `{${table.countRun(site, start)};`, '}', table.findSite(start))
 }
 
-function countOperand(call: CallExpression, { table, wrap }: NodeEditor): void {
-  const start = findMappedStart(call, table)
-  wrap(call, (site) => `(${table.countRun(site, start, 'operand')},`, ')', table.findSite(start))
+function countOperand(operand: AnyNode, { table, wrap }: NodeEditor): void {
+  const start = findMappedStart(operand, table)
+  wrap(operand, (site) => `(${table.countRun(site, start, 'operand')},`, ')', table.findSite(start))
+}
+
+function countRightSide({ left, right }: AssignmentExpression, editor: NodeEditor): void {
+  const { depth, table, insert } = editor
+  if (table.findSite(right) === undefined) return
+  countOperand(right, editor)
+  if (left.type !== 'Identifier' || !/Function|Class/.test(right.type)) return
+  // A wrapped function or class no longer gets its name from the variable, so it gets that name from a property.
+  insert(right.start, `{["${left.name}"]:`, depth + 0.5)
+  insert(right.end, `}.${left.name}`, -depth - 0.5)
 }
 
 /** An expression that starts with a parenthesis isn't in the source map, but its first part is. */

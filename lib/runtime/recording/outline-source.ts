@@ -1,6 +1,7 @@
+import { minBy } from 'es-toolkit/array'
 import type { SourceOutline, SyntaxToken } from '../program/code-recording.ts'
 import { parseSource, type Syntax } from '../program/parse-source.ts'
-import { listNodes, tryParsing } from '../program/syntax-tree.ts'
+import { isLogicalAssignment, listNodes, tryParsing } from '../program/syntax-tree.ts'
 
 type BabelToken = Pick<Syntax, 'loc' | 'start'> & { type: string | { label: string; keyword?: string } }
 
@@ -36,7 +37,14 @@ function buildOutline(text: string, nodes: Syntax[], babelTokens: BabelToken[]):
     return [...new Set(names.map(({ name }) => String(name)))]
   })
   const reusedNames = declared.filter((name, index) => declared.indexOf(name) !== index)
-  return { tokens, functions, statements: listStatements(nodes), loops: listLoops(text, nodes), reusedNames }
+  return {
+    tokens,
+    functions,
+    statements: listStatements(nodes),
+    loops: listLoops(text, nodes),
+    logicalAssignments: listLogicalAssignments(text, nodes),
+    reusedNames,
+  }
 }
 
 function listStatements(nodes: Syntax[]): SourceOutline['statements'] {
@@ -44,10 +52,14 @@ function listStatements(nodes: Syntax[]): SourceOutline['statements'] {
     .filter(({ type }) => type === 'ArrowFunctionExpression')
     .map(({ body }) => body as Syntax)
   const statements = nodes.filter(({ type }) => /(Statement|Declaration)$/.test(type))
-  const operands = nodes
+  const calls = nodes
     .filter(({ type }) => type === 'LogicalExpression')
     .map(({ right }) => right as Syntax)
     .filter(({ type }) => type === 'CallExpression' || type === 'ImportExpression')
+  const operands = new Set([
+    ...calls,
+    ...nodes.filter(isLogicalAssignment).map(({ right }) => right as Syntax),
+  ])
   return [...statements, ...arrowBodies, ...operands]
     .filter(({ type }) => type !== 'BlockStatement')
     .map((node) => {
@@ -57,8 +69,29 @@ function listStatements(nodes: Syntax[]): SourceOutline['statements'] {
         from: start.column,
         to: end.line === start.line ? end.column : Infinity,
         canResume: canResume(node),
+        ...(operands.has(node) && { isOperand: true }),
       }
     })
+}
+
+function listLogicalAssignments(text: string, nodes: Syntax[]): SourceOutline['logicalAssignments'] {
+  return nodes.filter(isLogicalAssignment).map(({ loc, operator = '', right }) => ({
+    start: loc.start,
+    operator,
+    right: skipParentheses(right as Syntax, text).loc.start,
+  }))
+}
+
+/** The first part of an expression that doesn't start with a parenthesis. It may be on a later line. */
+function skipParentheses(expression: Syntax, text: string): Syntax {
+  // A function is counted where it starts, and its parameters have parentheses of their own.
+  if (expression.params) return expression
+  return (
+    minBy(
+      listNodes(expression).filter(({ start }) => text[start] !== '('),
+      ({ start }) => start,
+    ) ?? expression
+  )
 }
 
 /** Leaves out a loop that may wait for its collection, because its body then starts in a later call. */

@@ -5,7 +5,10 @@ import type { CodeLine } from '../program/code-recording.ts'
 import { probeName as probe } from '../program/probe-api.ts'
 import type { Bundle } from '../program/source-location.ts'
 
-/** A `callback` is an arrow function's expression, and an `operand` is a call that `&&`, `||` or `??` may skip. */
+/**
+ * A `callback` is an arrow function's expression. An `operand` is a call that `&&`, `||` or `??` may skip, or the right
+ * side of `&&=`, `||=` or `??=`.
+ */
 type CounterKind = 'statement' | 'callback' | 'operand'
 
 /** The bundler puts this before `new Set()` and the like, and maps the comment instead of the expression. */

@@ -1,6 +1,8 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { CallIndex } from '../../../lib/analysis/explain/calls.ts'
 import { findMarkedLines } from '../../../lib/analysis/explain/marked-lines.ts'
+import { listSkippedAssignments } from '../../../lib/analysis/explain/skipped-assignments.ts'
+import { listSkippedRanges } from '../../../lib/analysis/explain/source-index.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
@@ -41,7 +43,14 @@ async function record(snippet: string) {
     .map((call) => {
       const logs = run.events('log').filter(({ at }) => at === call.at)
       const marked = [...findMarkedLines(call, calls)].map(({ line }) => line)
+      const skipped = [...findMarkedLines(call, calls)]
+        .filter(({ line }) => line > headerLength)
+        .flatMap((line) =>
+          listSkippedRanges(line, call, recording.outlines).map(({ from, to }) => line.text.slice(from, to)),
+        )
       return {
+        skipped,
+        notes: listSkippedAssignments(call, calls).map(({ operator }) => operator),
         logged: new Set(logs.map(({ text }) => Number(text))),
         marked: new Set(marked.filter((line) => line > headerLength)),
       }
@@ -104,6 +113,34 @@ it.each([
     expect([...marked].filter((line) => !logged.has(line))).toEqual([])
 })
 
+describe.each([
+  ['??=', 'flag ? 1 : null'],
+  ['||=', 'flag'],
+  ['&&=', '!flag'],
+])('the right side of %s', (operator, left) => {
+  it.each([
+    ['x OP String(1)', ['String(1)']],
+    ['x OP [...[1]]', ['[...[1]]']],
+    ['x OP 5', ['5']],
+    ['x OP new Set<number>()', ['new Set<number>()']],
+    ['x OP format(1)', ['format(1)']],
+    ['x OP (flag || 1).toString()', ['(flag || 1).toString()']],
+    ['x OP [1] as any', ['[1] as any']],
+    ['x OP function () {}', ['function () {}']],
+    ['x OP await sleep()', ['await sleep()']],
+    ['x = { a: x }; x.a OP String(1)', ['String(1)']],
+    ['x OP String(\n1,\n)', ['String(']],
+    ['x OP [1]\n.map(String)\n.join()', ['[1]']],
+    ['x OP\nString(1)', []],
+    ['x OP (\nflag || 1\n).toString()', []],
+    ['String([1,\nx OP String(1),\n])', ['String(1)']],
+  ])('is shown as run only when it ran, in %j', async (snippet, skipped) => {
+    const [first, ...later] = (await record(`x = ${left}\n${snippet.replace('OP', operator)}`)).results
+    expect(first).toMatchObject({ skipped, notes: [operator] })
+    expect(later.flatMap((result) => [...result.skipped, ...result.notes])).toEqual([])
+  })
+})
+
 it('marks the link of a chain that threw, and not the next one', async () => {
   const { end, results } = await record(
     '} function fail() {\n[1]\n  .missing()\n  .flat()\n} node.after(150, fail); {',
@@ -134,6 +171,7 @@ it.each([
     'a __proto__ key',
     'const __proto__ = {}\nnode.log(Object.keys({\n__proto__,\n}), Object.keys({\n__proto__: {},\n}))',
   ],
+  ['the name that ??= gives', 'x ??= () => {}\nlet C; C ||= class {}\nnode.log(x.name, C.name)'],
   ['a private name', 'class A { #a\nstatic has = (o: any) => flag &&\n#a in o }\nnode.log(A.has(new A()))'],
   ['the error of a spread', 'try { x = [\n...x,\n] } catch (error) { node.log(String(error)) }'],
   ['the error of a pattern', 'try { const { a } =\nx } catch (error) { node.log(String(error)) }'],

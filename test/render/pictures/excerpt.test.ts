@@ -73,3 +73,13 @@ it('opens at the top, unless that hides a line that threw', () => {
     expect(longRows.slice(top, top + height).map(({ text }) => text)).toContain('  50▌ line50()')
   }
 })
+
+it('dims each part of a line that was skipped', () => {
+  const call = createCall('', 1, [[1, [' a ??= one; b ||= two']]])
+  Object.assign(call.functions[0]?.lines[0] ?? {}, {
+    skipped: { from: 7, to: 10 },
+    alsoSkipped: [{ from: 18, to: 21 }],
+  })
+  const paint = (tone: string, text: string) => (tone === 'quiet' ? `<${text}>` : text)
+  expect(renderCalls([call], { ...plainStyle(40), paint })[0]?.text).toContain('a ??= <one>; b ||= <two>')
+})

@@ -81,8 +81,9 @@ describe('lines', () => {
   ])('know which statements of `%s` were skipped when it last ran', async (snippet, expected) => {
     const program = inHandler(snippet)
     const { calls } = await record(program)
-    const ran = calls.flatMap(({ lines }) => lines).findLast(({ line }) => line === 7)
-    const ranges = ran && listSkippedRanges(ran, outlineSource(program))
+    const call = calls.findLast(({ lines }) => lines.some(({ line }) => line === 7))
+    const ran = call?.lines.find(({ line }) => line === 7)
+    const ranges = call && ran && listSkippedRanges(ran, call, { [ran.file]: outlineSource(program) })
     expect(ranges?.map(({ from, to }) => program.split('\n')[6]?.slice(from, to))).toEqual(expected)
   })
 

@@ -71,10 +71,10 @@ export function layOutFunction(code: ExcerptFunction, keyLine: number, maxLines 
   const tokens = tokensByFunction.getOrInsertComputed(code, () =>
     listSyntaxTokens(code.lines.map(({ text }) => text)),
   )
-  const highlighted = code.lines.map(({ skipped, ...line }, index) => ({
-    ...line,
-    tokens: dim(tokens[index] ?? [], skipped),
-  }))
+  const highlighted = code.lines.map(({ skipped: first, alsoSkipped = [], ...line }, index) => {
+    const skipped = first ? [first, ...alsoSkipped] : []
+    return { ...line, skipped, tokens: skipped.reduce(dim, tokens[index] ?? []) }
+  })
   const lines = shortenFunction(highlighted, keyLine, maxLines).map((line, index, shown) => {
     const previous = shown[index - 1]
     const omitted = previous ? line.line - previous.line - 1 : 0
@@ -85,8 +85,7 @@ export function layOutFunction(code: ExcerptFunction, keyLine: number, maxLines 
 }
 
 /** The part of a line that didn't run looks like a comment. */
-function dim(tokens: SyntaxToken[], skipped: ColumnRange | undefined): SyntaxToken[] {
-  if (skipped === undefined) return tokens
+function dim(tokens: SyntaxToken[], skipped: ColumnRange): SyntaxToken[] {
   return [
     ...tokens.filter(({ to }) => to <= skipped.from),
     { ...skipped, kind: 'comment' },

@@ -45,7 +45,11 @@ export function renderSourceLine(
     const start = text.indexOf(part, end)
     end = start + part.length
     const code = paintSyntax(line, start, end, style)
-    return row === 0 ? `${number}${mark} ${indent}${code}` : `    ${mark} ${indent}  ${code}`
+    if (row === 0) return `${number}${mark} ${indent}${code}`
+    const isSkipped = line.skipped?.some(
+      ({ from, to }) => toOffset(line.text, from) <= start && end <= toOffset(line.text, to),
+    )
+    return `    ${isSkipped ? ' ' : mark} ${indent}  ${code}`
   })
   const notes = line.notes?.map(toOneLine) ?? []
   const all = notes.join(symbols.separator)
@@ -84,7 +88,10 @@ function appendNotes(row: string, notes: string[], { paint, symbols, width }: Re
   return shown ? padEnd(row, width - measureWidth(shown)) + paint('accent', shown) : row
 }
 
-/** `start` and `end` are offsets in the sanitized line, in which a tab is wider than in the source. */
+/** A column's offset in the sanitized line, in which a tab is wider than in the source. */
+const toOffset = (text: string, column: number): number => sanitize(text.slice(0, column)).length
+
+/** `start` and `end` are offsets in the sanitized line. */
 function paintSyntax(
   { text, tokens = [], skipped = [] }: SourceLine,
   start: number,
@@ -92,7 +99,6 @@ function paintSyntax(
   { paint }: RenderOptions,
 ): string {
   const clean = sanitize(text)
-  const toOffset = (column: number) => (clean === text ? column : sanitize(text.slice(0, column)).length)
   let painted = ''
   let position = start
   // A skipped range comes before the tokens in it, so its tone replaces theirs.
@@ -101,8 +107,8 @@ function paintSyntax(
     ...tokens.map((token) => ({ ...token, tone: syntaxTones[token.kind] })),
   ]
   for (const span of spans.sort((a, b) => a.from - b.from)) {
-    const from = Math.max(position, toOffset(span.from))
-    const to = Math.min(end, toOffset(span.to))
+    const from = Math.max(position, toOffset(text, span.from))
+    const to = Math.min(end, toOffset(text, span.to))
     if (from >= to) continue
     painted += clean.slice(position, from) + paint(span.tone, clean.slice(from, to))
     position = to

@@ -37,7 +37,7 @@ export function renderCallListing(
           ...line,
           hasRun: marked.has(line),
           tokens: outline?.tokens[line.line],
-          skipped: executed ? listSkippedRanges(executed, outline) : [],
+          skipped: listSkippedRanges(line, call, recording.outlines),
           notes: [...own.map(({ text }) => text), ...count],
         },
         style,
