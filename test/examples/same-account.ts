@@ -60,7 +60,9 @@ function expectHistoryToAgree(
     at: Number(history.rows[index]?.at),
   }))
   const marks = rows.flatMap(({ cells, at }) =>
-    cells.flatMap((lines, column) => (hasCross(lines) ? { node: history.nodes[column], at } : [])),
+    cells.flatMap((lines, column) =>
+      hasCross(lines.map(({ text }) => text)) ? { node: history.nodes[column], at } : [],
+    ),
   )
   const toSet = (all: Mark[]) => new Set(all.map(({ node, at }) => `${node} at ${at}`))
   assert.deepEqual(toSet(marks), toSet(listWhyMarks(why)))

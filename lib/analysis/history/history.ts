@@ -60,7 +60,8 @@ export type CellError =
   | { kind: 'total'; expected: string }
   | { kind: 'member'; member: string; isAlive: boolean }
   | { kind: 'diverged' }
-  | { kind: 'blamed'; mark: BlameMark }
+  /** `entries` are those that the node shouldn't have, or lacks. */
+  | { kind: 'blamed'; mark: BlameMark; entries: HistoryEntry[] }
 
 export type NodeState = {
   isDown: boolean

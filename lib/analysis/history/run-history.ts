@@ -2,12 +2,12 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { countPrefix, pairwise } from '../../common/collections.ts'
-import type { Blame } from '../../report/blame.ts'
 import { memoizeFold } from '../../rules/checks/memoize-per-run.ts'
 import { harnessClientId, isClient, isWrite } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { ExplainedFailure } from '../propagation/failure.ts'
+import { listMarkedEntries } from '../propagation/marked-entries.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { valuesAt } from '../propagation/propagation.ts'
 import { isUnreadable } from '../propagation/unreadable.ts'
@@ -15,7 +15,7 @@ import { compareReplicas, isUngraded } from '../replicas/compare.ts'
 import { listCellErrors } from './cell-errors.ts'
 import { addDecidingEvents, findEndId, listCitedMessages } from './explained-moments.ts'
 import type { History, HistoryEvent, HistoryRow } from './history.ts'
-import { type HistoryMoment, listColumns, listMoments } from './moments.ts'
+import { type HistoryMoment, listColumns, listMoments, toEntry } from './moments.ts'
 import { addViolation, completeRow, dropStartup, foldRows, isLandmark, type RowDraft } from './rows.ts'
 import { addSettings } from './settings.ts'
 import { concernsSubject, type HistorySubject } from './subject.ts'
@@ -108,7 +108,7 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
     hasClocks: showsWriterClocks(network),
     isUngraded: isUngraded(network, failure),
     rows: failure
-      ? markBlame(merged, moments, network, failure.blame, until)
+      ? markBlame(merged, moments, network, failure, until)
       : markModelErrors(merged, moments, network, options),
   }
 }
@@ -190,9 +190,10 @@ function markBlame(
   rows: RowDraft[],
   moments: HistoryMoment[],
   network: NetworkView,
-  blame: Blame,
+  failure: ExplainedFailure,
   until: number,
 ): HistoryRow[] {
+  const { blame } = failure
   const stateMarks = blame.marks.filter(({ kind, at }) => kind === 'state' && at <= until)
   const drafts = stateMarks.reduce((all, { at }) => addViolation(all, { at }, moments), rows)
   return foldRows(drafts).map((row) => {
@@ -202,7 +203,15 @@ function markBlame(
     )
     const isBlamed = told.some((event) => event === blame.event)
     return completeRow({ ...row, isBlamed }, network, (node) =>
-      marks.filter((mark) => mark.node === node).map((mark) => ({ kind: 'blamed', mark })),
+      marks
+        .filter((mark) => mark.node === node)
+        .map((mark) => ({
+          kind: 'blamed',
+          mark,
+          entries: listMarkedEntries(mark, failure, network.propagation.values).map((entry) =>
+            toEntry(entry),
+          ),
+        })),
     )
   })
 }

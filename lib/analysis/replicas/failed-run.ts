@@ -1,6 +1,7 @@
 import { formatValue } from '../../common/format.ts'
 import type { BlameMark } from '../../report/blame.ts'
 import type { ExplainedFailure } from '../propagation/failure.ts'
+import { listMarkedEntries } from '../propagation/marked-entries.ts'
 import { presenceAt } from '../propagation/propagation.ts'
 import type { ReplicaItem, ReplicaModel } from './model.ts'
 
@@ -27,11 +28,14 @@ export function withBlame(
     expected: '',
     notice: undefined,
     read(node) {
-      const { state, text, detail } = item.read(node)
+      const { state, text, detail, held } = item.read(node)
+      const own = marks.filter((mark) => mark.node === node)
       return {
         state: state === 'stale' ? 'present' : state,
         isExpected: model.isWriteOnce === true && state !== 'absent',
-        mark: marks.some((mark) => mark.node === node) ? 'wrong' : undefined,
+        mark: own.length > 0 ? 'wrong' : undefined,
+        markedEntry: own.flatMap((mark) => listMarkedEntries(mark, failure, entries))[0],
+        held,
         text,
         // Any other detail says how the state differs from the expected one.
         detail: model.detailLegend && detail,

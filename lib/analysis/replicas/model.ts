@@ -52,6 +52,8 @@ export type Replica = {
   mark?: Mark | undefined
   /** The write that the mark is about, if the item is a key. */
   markedEntry?: PropagatedValue | undefined
+  /** The writes that `text` lists, if the item is a key. */
+  held?: PropagatedValue[] | undefined
   text?: string | undefined
   /** Identifies what a read returned, if `text` and `state` leave some of it out, such as a version. */
   reading?: string | undefined

@@ -201,7 +201,7 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
           .map(({ text }) => text)
           .join()
       : undefined
-    return { ...replica, state, text: held.map(formatStored).join(', '), reading }
+    return { ...replica, state, held, text: held.map(formatStored).join(', '), reading }
   }
 
   const label = formatValue(key)

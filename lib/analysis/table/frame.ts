@@ -1,3 +1,4 @@
+import { formatStored, type PropagatedValue } from '../propagation/propagation.ts'
 import type { Mark, Replica } from '../replicas/model.ts'
 
 /** A table at one instant, as plain data. Every renderer only draws it. Widths hold for the whole run. */
@@ -59,10 +60,18 @@ export type FrameCell = {
   bar?: { length: number; line: number | undefined }
 }
 
-export function toFrameCell(
-  { state, isExpected, mark, text, detail }: Replica,
-  isUngraded?: boolean,
-): FrameCell {
+export function toFrameCell(replica: Replica, isUngraded?: boolean): FrameCell {
+  const { state, isExpected, mark, text, detail, held = [], markedEntry } = replica
   if (mark && isUngraded) return { state, status: 'pending', text }
+  if (mark && markedEntry && held.length > 1)
+    return { state, status: 'wrong', text: describeSiblings(held, markedEntry) }
   return { state, status: mark ? 'wrong' : isExpected ? 'correct' : 'pending', text, detail }
+}
+
+/** The cross comes before the text, so the text starts with the sibling that's wrong or missing. */
+function describeSiblings(held: PropagatedValue[], marked: PropagatedValue): string {
+  const others = held.filter((entry) => entry !== marked).map(formatStored)
+  return held.includes(marked)
+    ? `${formatStored(marked)}, ${others.join(', ')}`
+    : `lacks ${formatStored(marked)}, has ${others.join(', ')}`
 }

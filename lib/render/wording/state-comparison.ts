@@ -1,6 +1,7 @@
 import { abbreviateValue } from '../../common/abbreviate.ts'
 import { formatClockReading, formatTime, formatValue } from '../../common/format.ts'
 import {
+  findDifferences,
   isTie,
   type StateComparison,
   type StateReason,
@@ -57,8 +58,12 @@ function describeReason(row: StateRow, rows: StateRow[]): string {
   return sanitize(`${label}: ${formatValue(row.node)} ${order} ${formatValue(rival)}`)
 }
 
-export function tabulateComparison({ node, subject, rows }: StateComparison): ComparisonTable {
+/** If every sibling that a node has is right, the cross goes on a further row for each one that it lacks. */
+export function tabulateComparison(comparison: StateComparison): ComparisonTable {
+  const { node, subject, rows } = comparison
+  const { wrong, lacking } = findDifferences(comparison)
   const used = Object.entries(columns).filter(([, format]) => rows.some(format))
+  const formatRow = (row: StateRow) => used.map(([, format]) => sanitize(format(row) ?? ''))
   const headings: Record<string, string> = {
     value: rows.some(({ element }) => element) ? 'element' : 'value',
     // A stored value has a node in a tie, but that's the one in its write. Reads don't show which one the replica kept.
@@ -69,13 +74,17 @@ export function tabulateComparison({ node, subject, rows }: StateComparison): Co
       `${abbreviateValue(formatValue(subject), maxSubjectWidth, '...')} at ${node}`,
       ...used.map(([heading]) => headings[heading] ?? heading),
     ],
-    rows: rows.map((row, index) => {
-      const label = row.role === rows[index - 1]?.role ? '' : row.role
-      return {
-        cells: [label, ...used.map(([, format]) => sanitize(format(row) ?? ''))],
+    rows: [
+      ...rows.map((row, index) => ({
+        cells: [row.role === rows[index - 1]?.role ? '' : row.role, ...formatRow(row)],
         note: describeReason(row, rows),
-        isWrong: label === 'has' || label === 'assigned',
-      }
-    }),
+        isWrong: wrong.includes(row),
+      })),
+      ...(wrong.length === 0 ? lacking : []).map((row, index) => ({
+        cells: [index === 0 ? 'lacks' : '', ...formatRow(row)],
+        note: '',
+        isWrong: true,
+      })),
+    ],
   }
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Json, Value } from '../../simulator/protocol/message.ts'
 import { areVectorsEqual, dominates, type VersionVector } from '../../simulator/protocol/version-vector.ts'
 
@@ -95,4 +96,30 @@ export function compareKey(node: string, key: string, states: KeyStates): StateC
     return (versions ?? []).map((version) => ({ role, reason: findReason(role, version), ...version }))
   })
   return { node, subject: key, rows }
+}
+
+/** `wrong` are rows of the node's own state, and `lacking` are expected rows. */
+type Differences = { wrong: StateRow[]; lacking: StateRow[] }
+
+/**
+ * What is wrong in a comparison. If a key has siblings, some of them may be right, or all of them, if the fault is
+ * that another one is missing.
+ */
+export function findDifferences({ rows }: StateComparison): Differences {
+  const actual = rows.filter(({ role }) => role === 'has' || role === 'assigned')
+  const lacking = rows.filter(({ role }) => role === 'expected')
+  const hasSiblings = actual.length > 1 || lacking.length > 1
+  if (!hasSiblings || actual.length === 0) return { wrong: actual, lacking: [] }
+  const wrong: StateRow[] = []
+  for (const row of actual) {
+    const index = lacking.findIndex((expected) => isSameVersion(row, expected))
+    if (index === -1) wrong.push(row)
+    else lacking.splice(index, 1)
+  }
+  return { wrong, lacking }
+}
+
+/** A row has no vector if no read showed one. */
+function isSameVersion(a: StateRow, b: StateRow): boolean {
+  return isDeepStrictEqual(a.value, b.value) && (!a.vc || !b.vc || areVectorsEqual(a.vc, b.vc))
 }

@@ -13,8 +13,20 @@ it('lists siblings under one label, and marks only the wrong state', () => {
     '  received      "milk"   {c1:1}   concurrent: neither dominates',
     '  expected      "bread"  {c2:1}',
     '                "milk"   {c1:1}',
-    '✗ has           "bread"  {c2:1}',
+    '  has           "bread"  {c2:1}',
+    '✗ lacks         "milk"   {c1:1}',
   ])
+})
+
+it.each([
+  ['should be gone', { value: 'eggs', vc: { c1: 1 } }, '✗               "eggs"   {c1:1}'],
+  ['has the wrong vector', { value: 'milk', vc: { c1: 3 } }, '✗               "milk"   {c1:3}'],
+  ['is listed twice', { value: 'bread', vc: { c2: 1 } }, '✗               "bread"  {c2:1}'],
+])('marks only the sibling that %s', (_, wrong, line) => {
+  const bread = { value: 'bread', vc: { c2: 1 } }
+  const states = { expected: [bread, { value: 'milk', vc: { c1: 2 } }], has: [bread, wrong] }
+  const lines = renderComparison(compareKey('n1', 'cart', states), plainStyle(70))
+  expect(lines.filter((text) => text.includes('✗'))).toEqual([line])
 })
 
 it('shortens values and moves notes to keep the deciding field in a narrow pane', () => {

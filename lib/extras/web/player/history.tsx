@@ -38,12 +38,12 @@ export function HistoryTable({ history, at }: { history: PageHistory; at: number
               <tr aria-current={index === current || undefined}>
                 <th scope="row">{row.isBlamed ? `${unicodeSymbols.pointer} ${row.time}` : row.time}</th>
                 {nodes.map((node, column) => (
-                  <td
-                    key={node}
-                    className={row.wrongNodes.includes(node) ? 'bad' : undefined}
-                    data-divider={row.cutBefore.includes(node) ? 'cut' : 'open'}
-                  >
-                    {row.cells[column]?.join(', ')}
+                  <td key={node} data-divider={row.cutBefore.includes(node) ? 'cut' : 'open'}>
+                    {row.cells[column]?.map(({ text, hasCross }, line) => (
+                      <div key={line} className={hasCross ? 'bad' : undefined}>
+                        {text}
+                      </div>
+                    ))}
                   </td>
                 ))}
                 <td>{row.caption}</td>

@@ -75,7 +75,6 @@ export type PageHistory = {
     at: number
     caption: string
     cutBefore: string[]
-    wrongNodes: string[]
   })[]
   legend: string[]
 }

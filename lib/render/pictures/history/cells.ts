@@ -1,6 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
-import { differenceWith } from 'es-toolkit/array'
-import type { CellError, History, HistoryCell, HistoryRow } from '../../../analysis/history/history.ts'
+import { differenceWith, partition } from 'es-toolkit/array'
+import type {
+  CellError,
+  History,
+  HistoryCell,
+  HistoryEntry,
+  HistoryRow,
+} from '../../../analysis/history/history.ts'
 import { compareNaturally, groupBy } from '../../../common/collections.ts'
 import { formatKey, formatObserved, pluralize } from '../../../common/format.ts'
 import { sanitize } from '../../../common/sanitize.ts'
@@ -12,13 +18,44 @@ import type { Symbols } from '../../format/symbols.ts'
 import { maxSmallTableNodes } from './captions.ts'
 import { conjugate, formatEntry, formatVersion, listBriefly, listNodes } from './values.ts'
 
+/** A line with a cross ends in it. */
+export type CellLine = { text: string; hasCross: boolean }
+
 /** The lines of a cell: one, or one for each of a store's entries. A wrong node gets a cross, which its row explains. */
-export function formatCell(cell: HistoryCell, table: History, symbols: Symbols): string[] {
-  const [first, ...rest] = formatState(cell, table, symbols)
-  if (cell.errors.length === 0 || table.isUngraded) return [first ?? symbols.empty, ...rest]
-  return first === undefined
-    ? [symbols.failed]
-    : [`${first}${hasSymbols(table) ? '' : ' '}${symbols.failed}`, ...rest]
+export function formatCell(cell: HistoryCell, table: History, symbols: Symbols): CellLine[] {
+  const plain = (text: string): CellLine => ({ text, hasCross: false })
+  const cross = (text?: string): CellLine => ({
+    text: text === undefined ? symbols.failed : `${text}${hasSymbols(table) ? '' : ' '}${symbols.failed}`,
+    hasCross: true,
+  })
+  const lines = formatState(cell, table, symbols)
+  if (cell.errors.length === 0 || table.isUngraded)
+    return lines.length > 0 ? lines.map(plain) : [plain(symbols.empty)]
+  const marked = cell.errors.flatMap(listErrorEntries)
+  if (!mayShowCorrectEntry(cell, table, marked)) return [cross(lines[0])]
+  const [wrong, correct] = partition(
+    cell.entries,
+    ({ id, value }) =>
+      marked.some((entry) => entry.id === id) ||
+      cell.errors.some((error) => error.kind === 'member' && error.member === value),
+  )
+  const format = (entries: HistoryEntry[]) => formatState({ ...cell, entries }, table, symbols)
+  // If no entry is wrong, the cross stands alone, as it does in an empty cell.
+  const crossed =
+    wrong.length > 0 ? wrong.flatMap((entry) => format([entry])).sort(compareNaturally) : [undefined]
+  return [...format(correct).map(plain), ...crossed.map(cross)]
+}
+
+function listErrorEntries(error: CellError): HistoryEntry[] {
+  if (error.kind === 'blamed') return error.entries
+  return 'entry' in error ? [error.entry] : []
+}
+
+/** Whether a cell shows several values, or one sibling that may be right while another is missing. */
+function mayShowCorrectEntry(cell: HistoryCell, table: History, marked: HistoryEntry[]): boolean {
+  const { isDown, isUnreadable, entries } = cell
+  if (isDown || isUnreadable || table.cellKind !== 'entries') return false
+  return entries.length > 1 || (table.hasSiblings === true && marked.length > 0)
 }
 
 /** No lines if the node has nothing. */

@@ -18,6 +18,7 @@ import {
 import { getCheckBadge } from '../../wording/check-wording.ts'
 import { listCaptions, maxSmallTableNodes } from './captions.ts'
 import {
+  type CellLine,
   describeBlamedStates,
   describeNewErrors,
   describeSubject,
@@ -47,7 +48,7 @@ export type RowText = {
   time: string
   isBlamed: boolean
   omission: string | undefined
-  cells: string[][]
+  cells: CellLine[][]
   captions: string[]
   errors: string[]
   verdict: string | undefined
@@ -82,7 +83,7 @@ function layOutColumns(table: History, { paint, symbols }: Omit<RenderOptions, '
   const timeWidth = pointerWidth + Math.max('ms'.length, ...texts.map(({ time }) => time.length))
   const widths = nodes.map((node, column) => {
     const lines = texts.flatMap(({ cells }) => cells[column] ?? [])
-    return Math.max(hasNames ? node.length : 1, ...lines.map(measureWidth))
+    return Math.max(hasNames ? node.length : 1, ...lines.map(({ text }) => measureWidth(text)))
   })
   const everCut = new Set(rows.flatMap(({ cutBefore }) => cutBefore))
 
@@ -121,12 +122,12 @@ export function renderHistory(table: History, style: RenderOptions, view: Histor
     const isExplained = row.events.some(({ kind }) => kind === 'explained')
     const isBeside = captionWidth >= (isExplained ? minSentenceWidth : minCaptionWidth)
     const cells = text.cells.map((lines, column) =>
-      lines.map((line, number) => {
+      lines.map(({ text: line, hasCross }) => {
         // The node's own entries may well be right.
-        if (number === 0 && row.cells[column]?.errors.length && !table.isUngraded)
-          return line.slice(0, -1) + paint('bad', symbols.failed)
+        if (hasCross) return line.slice(0, -1) + paint('bad', symbols.failed)
         if (line === symbols.empty) return paint('quiet', line)
-        return index === 0 || texts[index - 1]?.cells[column]?.includes(line) ? line : paint('title', line)
+        const isUnchanged = texts[index - 1]?.cells[column]?.some((earlier) => earlier.text === line)
+        return index === 0 || isUnchanged ? line : paint('title', line)
       }),
     )
     const beside = isBeside ? renderCaption(text, table, { ...style, width: captionWidth }) : []
