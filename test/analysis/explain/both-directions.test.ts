@@ -1,4 +1,4 @@
-import { assert, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
 import { evaluateRun, listFailedResults } from '../../../lib/grading/evaluate/evaluate.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
@@ -193,4 +193,43 @@ it('shows the node that withheld a late value from earlier pulls', async () => {
     '!theirs.has(v) && performance.now() > 6500',
   )
   expect((await explain('1.3', { ...value, until: 9000 }, source)).opensOnNode).toBe('n1')
+})
+
+describe('in a design that only pushes', () => {
+  const afterPushes = { ...value, operations: [broadcast(100, 'n2', 2222), broadcast(2000, 'n1', 1111)] }
+  const blamesHolder = { accused: ['n1'], opensOnNode: 'n1' }
+
+  it("doesn't blame the node that waits for the end of its own rounds", async () => {
+    expect(await explain('1.3-pushes-only-if-empty', afterPushes)).toMatchObject(blamesHolder)
+  })
+
+  it("doesn't blame it for a push of its own that was lost", async () => {
+    const faults = [partition('halves', 250, 1000, partitionBetween(['n1'], ['n2']))]
+    expect(await explain('1.3-pushes-only-if-empty', { ...afterPushes, faults })).toMatchObject(blamesHolder)
+  })
+
+  it("doesn't take a push that its own push set off for an answer", async () => {
+    // As when a batch fills up, n1 sends its first value only when n2's first push arrives.
+    const source = readProgram('1.3-pushes-only-if-empty')
+      .replace('seen.size === 0', "node.id === 'n2'")
+      .replace(
+        'seen.add(value)',
+        "seen.add(value)\n if (node.id === 'n1' && node.now() < 250) node.send('n2', { type: 'push', values: [...seen] })",
+      )
+      .replace('node.now()', '(node.now() - start)')
+      .replace('let rounds = 0', 'let rounds = 0; const start = node.now()')
+    const operations = [broadcast(50, 'n1', 3333), ...afterPushes.operations]
+    const explained = await explain('1.3-pushes-only-if-empty', { ...afterPushes, operations }, source)
+    expect(explained).toMatchObject(blamesHolder)
+  })
+
+  it('blames the holder of a write, too', async () => {
+    const operations = [
+      { ...send(100, { type: 'write', key: 'y', value: 2222 }), node: 'n2' },
+      send(900, { type: 'write', key: 'x', value: 1111 }),
+    ]
+    expect(await explain('4.3-pushes-only-if-empty', { scenario: 'partition', operations })).toMatchObject(
+      blamesHolder,
+    )
+  })
 })

@@ -9,9 +9,9 @@ import type { StateRow } from '../state-comparison.ts'
 import { type Step, step } from '../steps.ts'
 import { getHappensBefore } from '../values/causal-paths.ts'
 import { explainByExchanges } from '../values/exchanges.ts'
-import { hasPayload } from '../values/link-traffic.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
 import { checkReads } from '../values/reads.ts'
+import { hasPayload } from '../values/request-types.ts'
 import { type ElementHistory, findElementHistories, hadElement } from './element-histories.ts'
 import {
   type ElementVerdict,

@@ -1,11 +1,9 @@
 // A request that lists values may be a push, or a pull that says what its sender has. Both can leave the same trace, with
 // the bug at opposite ends. So a report shows what each node asked of the other, and doesn't say which one is wrong.
 
-import { groupBy } from '../../../common/collections.ts'
 import { formatValue } from '../../../common/format.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { memoizePerRun } from '../memoize-per-run.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { explainLateReplies } from './late-replies.ts'
@@ -14,12 +12,12 @@ import {
   formatInterval,
   type Gap,
   hasArrived,
-  hasPayload,
   isAfter,
   isLost,
   isStillRepeating,
   minRounds,
 } from './link-traffic.ts'
+import { hasPayload, indexTraffic } from './request-types.ts'
 
 /** A request, and the messages with which the two nodes then answered each other. */
 type Exchange = [SentMessage, ...SentMessage[]]
@@ -37,28 +35,6 @@ export type Exchanges = {
 
 /** Enough for a digest, a mismatch, a state and its reply. */
 const maxExchangeLength = 4
-
-const indexTraffic = memoizePerRun((run: Run) => {
-  const responses = new Map<SentMessage, SentMessage>()
-  const timerTypes = new Set<string>()
-  const answeredTypes = new Set<string>()
-  for (const message of run.messages()) {
-    const trigger = run.triggerOf(message)
-    if (trigger.kind === 'timer' && !message.isReply) timerTypes.add(message.event.body.type)
-    if (message.reply) responses.set(message, message.reply)
-    if (trigger.message && trigger.from === message.event.dest && !responses.has(trigger.message))
-      responses.set(trigger.message, message)
-  }
-  // An ack may list what it received. That shows when only the requests of its type ever make a node store something.
-  const informative = new Set(run.events('learn').map((learn) => run.triggerOf(learn).message))
-  const byType = groupBy([...responses], ([request]) => request.event.body.type)
-  for (const [type, pairs] of byType) {
-    const hasPushed = pairs.some(([request]) => informative.has(request))
-    if (pairs.some(([, response]) => (hasPushed ? informative.has(response) : hasPayload(response))))
-      answeredTypes.add(type)
-  }
-  return { responses, timerTypes, answeredTypes }
-})
 
 /** The last exchange in each direction. Undefined unless the node that lacks something has asked, or could have. */
 export function findExchanges(run: Run, gap: Gap): Exchanges | undefined {

@@ -2,7 +2,8 @@ import { formatValue } from '../../../common/format.ts'
 import { containsValue, isLateReply } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
-import { type Gap, hasArrived, hasPayload, isAfter } from './link-traffic.ts'
+import { type Gap, hasArrived, isAfter } from './link-traffic.ts'
+import { hasPayload } from './request-types.ts'
 
 /** One late reply is like a lost one, which a program has to survive. */
 const minLateReplies = 2

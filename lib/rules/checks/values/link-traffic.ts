@@ -1,11 +1,12 @@
 import { groupBy, pairwise } from '../../../common/collections.ts'
 import { formatTime } from '../../../common/format.ts'
-import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import { type EventOf, isDiscard, type TraceEvent } from '../../../simulator/trace/event.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import { isLateReply, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { findPayloadValues } from '../values-in-message.ts'
+import { isOnlyPush } from './request-types.ts'
 
 /** `from` had a value, and `to` didn't get it between the event `since` and the time `until`. */
 export type StalledLink = {
@@ -42,9 +43,6 @@ export function isAfter({ id }: TraceEvent, since: TraceEvent): boolean {
 export function hasArrived({ deliveries, drops }: SentMessage): boolean {
   return deliveries.length > 0 && !drops.some(isDiscard)
 }
-
-export const hasPayload = ({ event: { body } }: SentMessage) =>
-  body.type !== 'error' && Object.keys(body).some((field) => !isHeader(field))
 
 export function isLost(message: SentMessage | undefined): boolean {
   return message !== undefined && message.drops.length > 0 && !hasArrived(message)
@@ -151,7 +149,9 @@ export function findSilence(
 ): SentMessage | undefined {
   const { from, to, since, until } = link
   const findLast = (src: string, dest: string) => {
-    const initiated = run.forwards({ from: src, to: dest, until })
+    const initiated = run
+      .forwards({ from: src, to: dest, until })
+      .filter((message) => src === from || transmission?.isReply || !isOnlyPush(run, message))
     const last = initiated.at(-1)
     if (last === undefined || last.drops[0]?.reason === 'unhandled') return undefined
     if (isLost(last) || (last.reply && isLost(last.reply) && !isLateReply(last.reply))) return last

@@ -30,6 +30,7 @@ import {
   isStillRepeating,
   type StalledLink,
 } from './link-traffic.ts'
+import { isOnlyPush } from './request-types.ts'
 
 /** The tries to get the value across the link. */
 type Attempts = {
@@ -306,7 +307,10 @@ function describeMissingSend(run: Run, link: StalledLink, history: LinkHistory, 
   const batches = describeBatches(run, link, lastId)
   // The sender may have had no reason to send, if the receiver's request was lost or if it didn't know of a restart.
   const isSenderExcused =
-    since.kind === 'crash' || (silence ? [silence] : lost).some(({ event }) => event.src === to)
+    since.kind === 'crash' ||
+    (silence ? [silence] : lost.filter((message) => !isOnlyPush(run, message))).some(
+      ({ event }) => event.src === to,
+    )
   const sends = run.messages({ to, carrying: value, until })
   if (isSenderExcused && !sends.some(({ event }) => event.at > at)) {
     const text = `No ${sends.length > 0 ? 'later ' : ''}message to ${to} carried ${label}${formatDeadline(run, link)}.`
