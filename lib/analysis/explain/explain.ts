@@ -13,6 +13,7 @@ import { CallIndex } from './calls.ts'
 import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
 import { buildExcerpts } from './excerpt.ts'
+import { findLastNews, listPeerChanges } from './peer-change.ts'
 import { buildPicture } from './pictures.ts'
 import { findRemoval, listExchangeCalls, pairCall } from './related-call.ts'
 import { selectCalls } from './select-calls.ts'
@@ -65,7 +66,7 @@ export function explainFailure(
     cited.push({ event: { at: subject.endsAt, kind: 'note', text: 'The check failed.', changes: [] } })
   const { entries, opening } = recording
     ? addCode(cited, subject, new CallIndex(run, recording))
-    : { entries: cited, opening: cited.find(({ isCause }) => isCause) }
+    : { entries: addLastNews(cited, subject, run), opening: cited.find(({ isCause }) => isCause) }
   const joined = joinMessages(entries, opening, subject, run)
   const events = joined
     .map(({ event }) => prioritizeEvent(dateCode(event), subject, run))
@@ -129,6 +130,8 @@ function addCode(
     addEvent(findRemoval(failing.node, subject, calls))
     if (calls.isIdleTimer(failing)) addEvent(calls.findInputs(failing)[0]?.call)
   }
+  const peerChanges = failing ? listPeerChanges(failing, subject, calls) : []
+  for (const change of peerChanges) addEvent(change)
   addEvent(findTimeout(entries, subject, calls))
   insertPendingTimer(entries, subject, calls)
 
@@ -142,6 +145,7 @@ function addCode(
     const changes =
       own && isFirst && !event.comparison ? listVariableChanges(own, failing, subject, calls) : []
     const paired = shown ? pairCall(shown, cited, subject, calls) : []
+    if (shown === failing) paired.splice(1, 0, ...peerChanges.slice(-1))
     const others = shown && shown === failing ? listExchangeCalls(shown, subject, calls) : undefined
     const excerpts = buildExcerpts(paired, failing, subject, calls, others)
     return { ...entry, event: { ...event, changes, calls: excerpts.length > 0 ? excerpts : undefined } }
@@ -151,6 +155,15 @@ function addCode(
   // Something that didn't happen borrows its code. If that code has an event of its own, the pointer goes there.
   const owner = described.findLast(({ own, shown }) => own === failing && shown === failing)
   return { entries: described, opening: owner ?? blamed }
+}
+
+/** Adds the message that may have led a peer to send the blamed one, unless a step cites it. */
+function addLastNews(entries: Entry[], subject: Subject, run: Run): Entry[] {
+  const news = findLastNews(subject, run)
+  const event = news && describeTraceEvent(news, run, subject.value)
+  if (!event || entries.some((entry) => run.messageAt(entry.event.eventId) === run.messageOf(news)))
+    return entries
+  return entries.toSpliced(entries.findLastIndex((entry) => isBefore(entry.event, news)) + 1, 0, { event })
 }
 
 /** Adds an event for a call that has none yet, in time order. */

@@ -91,7 +91,7 @@ function findRelatedCall(
 }
 
 /** Whether `call` ran a line outside the functions of `shown`. */
-function addsCode(call: RecordedCall, shown: RecordedCall, { source }: CallIndex): boolean {
+export function addsCode(call: RecordedCall, shown: RecordedCall, { source }: CallIndex): boolean {
   const lines = new Set(source.listFunctions(shown).flat())
   return source.listInOrder(call.lines).some((line) => !lines.has(line))
 }

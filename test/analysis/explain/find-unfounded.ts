@@ -56,7 +56,9 @@ function checkEvent(event: ExplainedEvent, run: Run, calls: RecordedCall[]): Cla
   if (eventId !== undefined)
     claims.push(['the trace event', kind === 'missing' ? !!traced : traced?.at === at])
   if (kind === 'timer') claims.push(['the timer', hasCall(node, at)])
-  claims.push(['at most two calls', shown.length <= 2])
+  // A node that merged a peer's message also gets the call that changed a peer.
+  const hasPeerCall = shown[1]?.node !== shown[0]?.node
+  claims.push(['at most two calls, and that of a peer', shown.length <= (hasPeerCall ? 3 : 2)])
   for (const call of shown) claims.push(['the call', hasCall(call.node, call.at)])
   const message = traced && 'message' in traced ? run.index.sent[traced.message] : undefined
   if (arrow && message) {
