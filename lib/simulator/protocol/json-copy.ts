@@ -105,8 +105,9 @@ function copyChild(
 ): Json | undefined {
   try {
     const converted = convert(value, key)
-    // An object's function is a method, but an array's can only be meant as data.
-    const isOmitted = converted === undefined || (typeof converted === 'function' && typeof key === 'string')
+    // A function in an array or a body is a missing call, but in any other object it's a method.
+    const isMethod = typeof converted === 'function' && depth > 1
+    const isOmitted = typeof key === 'string' && (converted === undefined || isMethod)
     return isOmitted ? undefined : copyValue(converted, context, depth, previous)
   } catch (error) {
     if (error instanceof InvalidValue)
@@ -125,11 +126,20 @@ function copyValue(value: unknown, context: CopyContext, depth: number, previous
   }
   const scalar = copyScalar(value, context)
   if (scalar !== undefined) return scalar
-  const problem =
-    typeof value === 'number'
-      ? `${value}, which JSON would send as null. Send a finite number`
-      : `${describeType(value)}, which JSON can't represent. Send a string or a number`
-  throw new InvalidValue(problem)
+  throw new InvalidValue(describeNonJson(value))
+}
+
+function describeNonJson(value: unknown): string {
+  switch (typeof value) {
+    case 'number':
+      return `${value}, which JSON would send as null. Send a finite number`
+    case 'undefined':
+      return 'undefined, which JSON would change to null. If you mean null, send that'
+    case 'function':
+      return "a function, which JSON can't represent. Call it, and send the result"
+    default:
+      return `${describeType(value)}, which JSON can't represent. Send a string or a number`
+  }
 }
 
 function copyArray(array: unknown[], context: CopyContext, depth: number, previous?: Json): Json[] {
@@ -157,10 +167,8 @@ function copyArray(array: unknown[], context: CopyContext, depth: number, previo
       copy.push(item)
       continue
     }
-    const copied = copyScalar(item, context) ?? copyChild(item, index, context, depth + 1)
-    if (copied === undefined) addSize(context, 5)
     // With the sandbox's frozen prototypes, `push` is eight times faster than assigning past the end.
-    copy.push(copied ?? null)
+    copy.push(copyScalar(item, context) ?? (copyChild(item, index, context, depth + 1) as Json))
   }
   return copy ?? (previous as Json[]).slice(0, length)
 }
@@ -188,7 +196,8 @@ function copyObject(
   for (let index = 0; index < names.length; index++) {
     const key = names[index] as string
     const item = source[key]
-    if (item === undefined) continue
+    const isMethod = typeof item === 'function' && (prototype !== objectPrototype || key === 'toJSON')
+    if (item === undefined || isMethod) continue
     addSize(context, key.length + 3)
     const copied = copyScalar(item, context) ?? copyChild(item, key, context, depth + 1, previous?.[key])
     if (copied === undefined) continue

@@ -64,10 +64,12 @@ function findHiddenData(prototype: object): string | undefined {
 function findPrivateField(source: string): string | undefined {
   const indent = /^class\b.*\n([ \t]+)/.exec(source)?.[1]
   if (indent === undefined) return undefined
+  // The code recorder puts a static block before each private field.
   const holdsFunction = String.raw` = (?:async )?(?:\(.*\) =>|function\b)`
-  return new RegExp(String.raw`^${indent}(#[\p{ID_Continue}$]+)(?!${holdsFunction})(?: =|;)`, 'mu').exec(
-    source,
-  )?.[1]
+  return new RegExp(
+    String.raw`^${indent}(?:static\{.*?\})?(#[\p{ID_Continue}$]+)(?!${holdsFunction})(?: =|;)`,
+    'mu',
+  ).exec(source)?.[1]
 }
 
 /** The function that has `prototype` as its own. */

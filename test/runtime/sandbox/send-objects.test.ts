@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import { hashBundle } from '../../../lib/runtime/build/bundle.ts'
+import { listEventLines } from '../../analysis/explain/shown-lines.ts'
 import { readProgram } from '../../support/program-files.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
 import { getLogs, setUpHarness } from './harness.ts'
@@ -65,6 +66,13 @@ it.each([
   expect(JSON.stringify(trace?.end)).toContain(
     'value is an instance of Entry, and JSON would leave out its private field #ts',
   )
+})
+
+it('shows the handler that sent a private field', async () => {
+  const source = `class Box { #value = 1 }
+    export default (node) => node.on('echo', () => ({ type: 'echo_ok', echo: new Box() }))`
+  const { report } = await grade(await harness.createGradeOptions('0.1', source))
+  expect(report.explanation?.events.flatMap(listEventLines)).not.toHaveLength(0)
 })
 
 it("keeps a class's own name, and the names of two modules' classes", async () => {

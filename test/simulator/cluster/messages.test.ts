@@ -40,14 +40,14 @@ describe('a message on the simulated network', () => {
   })
 
   const sendTo = (dest: unknown) => (node: Node) => node.send(dest as string, { type: 'note' })
-  const sendDate = (node: Node) => node.send('n2', { type: 'note', when: { start: new Date(0) } })
+  const sendSet = (node: Node) => node.send('n2', { type: 'note', when: { start: new Set() } })
 
   it.each<[string, (node: Node) => void, RegExp]>([
     ['its destination is undefined', sendTo(undefined), /^Error: .*undefined/],
     ['its destination is null', sendTo(null), /^Error: .*null/],
     ['its destination is an array', sendTo(['n2']), /^Error: .*object/],
     ['its destination is a number', sendTo(2), /^Error: .*number/],
-    ['it has a non-JSON value', sendDate, /^TypeError: .*when\.start.*Date/],
+    ['it has a non-JSON value', sendSet, /^TypeError: .*when\.start.*Set/],
     ['its error code is NaN', (node) => throwing(node.error(Number.NaN))(), /^TypeError: .*code.*NaN/],
   ])('ends the run if %s', (_, action, pattern) => {
     const { end } = runOnN1(action).trace

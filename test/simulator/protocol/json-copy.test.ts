@@ -96,7 +96,7 @@ describe('copyBody agrees with JSON on', () => {
       "toJSON's argument",
       { field: { toJSON: (key: string) => key }, list: [{ toJSON: (key: string) => key }] },
     ],
-    ['toJSON that returns undefined', { field: { toJSON() {} }, list: [{ toJSON() {} }] }],
+    ['toJSON that returns undefined', { field: { toJSON() {} } }],
     [
       'toJSON that returns its object',
       {
@@ -107,6 +107,7 @@ describe('copyBody agrees with JSON on', () => {
       },
     ],
     ['toJSON on an array', Object.assign([1], { toJSON: () => 'list' })],
+    ['an object with a method', { n: 1, merge() {} }],
     ['a field named toJSON', { toJSON: 1 }],
     [
       'an own getter',
@@ -122,7 +123,6 @@ describe('copyBody agrees with JSON on', () => {
     ['a Buffer', Buffer.from('ab')],
     ['a typed array', new Uint8Array([1, 2])],
     ['boxed values', [Object(1), Object('a'), Object(false)]],
-    ['undefined and holes in an array', Object.assign([undefined], { 2: 1 })],
   ])('%s', (_, value) => {
     expect(copy({ type: 'a', value })).toStrictEqual(JSON.parse(JSON.stringify({ type: 'a', value })))
   })
@@ -132,6 +132,7 @@ describe('copyBody agrees with JSON on', () => {
       copy(
         new (class Ping {
           type = 'ping'
+          describe = () => this.type
         })(),
       ),
     ).toStrictEqual({ type: 'ping' })
@@ -191,8 +192,11 @@ describe('copyBody rejects, and reports the path of,', () => {
     ['minus Infinity in an array', { n: [1, Number.NEGATIVE_INFINITY] }, 'n[1] is -Infinity'],
     ['NaN from toJSON', { n: { toJSON: () => Number.NaN } }, 'n is NaN'],
     ['a boxed NaN', { n: Object(Number.NaN) }, 'n is NaN'],
+    ['undefined in an array', { list: [1, undefined] }, 'list[1] is undefined'],
+    ['a sparse array', { list: Object.assign([1], { 2: 3 }) }, 'list[1] is undefined'],
     ['a BigInt', { n: 10n }, 'n is a BigInt'],
     ['a symbol', { deep: [[Symbol('s')]] }, 'deep[0][0] is a symbol'],
+    ['a function that was not called', { messages: Set.prototype.values }, 'messages is a function'],
     ['a function in an array', { list: [() => 1] }, 'list[0] is a function'],
     ['an invalid Date', { at: [{ when: new Date(Number.NaN) }] }, 'at[0].when is an invalid Date'],
     ['a Map', { map: new Map() }, 'map is an instance of Map'],
