@@ -75,7 +75,7 @@ export function createFsShim(outputs: WritableShim[]): { fs: object; promises: o
   function createWriteStream(file: unknown, options?: Options | BufferEncoding): object {
     const { encoding = 'utf8', flags = 'w', fd = openSync(file, flags) } = readOptions(options)
     const { stream } = new WritableShim(fd, (line) => write(fd, `${line}\n`))
-    if (!/^utf-?8$/i.test(encoding)) stream.setDefaultEncoding(encoding)
+    if (fd !== discardedFd && !/^utf-?8$/i.test(encoding)) stream.setDefaultEncoding(encoding)
     queueMicrotask(() => {
       // Only a stream that the program has used for more than `write` can have listeners.
       if (!Object.hasOwn(stream, '_events')) return

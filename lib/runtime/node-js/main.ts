@@ -15,10 +15,17 @@ export { loadModule } from './modules.ts'
 
 let programProcess: NodeJS.EventEmitter | undefined
 
-/** The event through which the program would handle an uncaught error. The simulator always ends the run instead. */
+/** The event through which the program would survive an uncaught error. The simulator always ends the run instead. */
 export function findErrorListener(isRejection: boolean): string | undefined {
   const events = isRejection ? ['unhandledRejection', 'uncaughtException'] : ['uncaughtException']
-  return events.find((event) => programProcess?.listenerCount(event))
+  const event = events.find((name) => programProcess?.listenerCount(name))
+  return event && !programProcess?.listeners(event).some(alwaysExits) ? event : undefined
+}
+
+/** Most listeners log the error and exit. Without a branch, that is certain. */
+function alwaysExits(listener: object): boolean {
+  const code = `${listener}`.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`/g, '')
+  return /\bprocess\w*\.exit\(/.test(code) && !/\b(if|switch|return|try)\b| \? |&&/.test(code)
 }
 
 /** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */

@@ -39,8 +39,7 @@ function findMissingFeature(error: string): string | undefined {
   if (/^TypeError: .*\.toTemporalInstant is not a function/.test(error)) return 'Temporal'
   const [, callee = ''] = /^TypeError: (?:globalThis\.)?([\w.]+) is not a function/.exec(error) ?? []
   if (futureFunctionNames.includes(callee)) return callee
-  const [, errorHandling] = /^(handling an error with .*) isn't available in the sandbox$/.exec(error) ?? []
-  if (errorHandling !== undefined) return errorHandling
+  if (/\. Recovering from that with `process\.on\('\w+'\)`$/.test(error)) return error
   const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
   if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
   const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []

@@ -180,7 +180,7 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
   const findErrorHandling = (isRejection: boolean) => {
     try {
       const event = shim?.findErrorListener(isRejection)
-      return event && `handling an error with \`process.on('${event}')\``
+      return event && `Recovering from that with \`process.on('${event}')\``
     } catch {
       // The program has replaced a method of `process`.
       return undefined
@@ -193,7 +193,11 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
       activity !== protocolViolation && activity !== failedInit && activity !== unsupportedFeatureLabel
     const feature = isThrown ? findErrorHandling(false) : undefined
     if (feature === undefined) fail(error, activity, callSite)
-    else fail({ message: feature, stack: getStack(error) }, unsupportedFeatureLabel)
+    else
+      fail(
+        { message: `${describeError(error)}. ${feature}`, stack: getStack(error) },
+        unsupportedFeatureLabel,
+      )
   }
   // A program that replaces built-ins can make the arguments any values.
   const hash = (algorithm: string, bytes: string) => callHost(() => bridge.hash(`${algorithm}`, `${bytes}`))
@@ -271,7 +275,7 @@ export function reset(): void {
 export function describeRejection(reason: unknown): { error: string; stack: string } {
   const feature = current?.findErrorHandling(true)
   return {
-    error: feature ? `${feature} isn't available in the sandbox` : describeError(reason),
+    error: `${describeError(reason)}${feature ? `. ${feature}` : ''}`,
     stack: getStack(reason),
   }
 }

@@ -273,7 +273,7 @@ export const rejected = splitLines(`
   fs.writeFile('a.log', '', { signal: AbortSignal.abort() }, () => {}) → signal
   fs.promises.writeFile('a.log', ['a']) → iterable
   fs.promises.readFile('a.log') → fs/promises.readFile
-  fs.createWriteStream('a.log', 'hex') → "hex"
+  fs.createWriteStream('/dev/stdout', 'hex') → "hex"
   fs.createWriteStream('a.log').bytesWritten → bytesWritten
   process.stdout.setDefaultEncoding('hex') → "hex"
   process.memoryUsage() → process.memoryUsage
