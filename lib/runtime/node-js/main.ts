@@ -15,17 +15,30 @@ export { loadModule } from './modules.ts'
 
 let programProcess: NodeJS.EventEmitter | undefined
 
-/** The event through which the program would survive an uncaught error. The simulator always ends the run instead. */
+/** Set while `findRecovery` tries the program's listeners, whose output and exit must not reach the run. */
+let trial: { hasExited: boolean } | undefined
+
+/** The event that an uncaught error would go to, if the program listens for it. */
 export function findErrorListener(isRejection: boolean): string | undefined {
   const events = isRejection ? ['unhandledRejection', 'uncaughtException'] : ['uncaughtException']
-  const event = events.find((name) => programProcess?.listenerCount(name))
-  return event && !programProcess?.listeners(event).some(alwaysExits) ? event : undefined
+  return events.find((event) => programProcess?.listenerCount(event))
 }
 
-/** Most listeners log the error and exit. Without a branch, that is certain. */
-function alwaysExits(listener: object): boolean {
-  const code = `${listener}`.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`/g, '')
-  return /\bprocess\w*\.exit\(/.test(code) && !/\b(if|switch|return|try)\b| \? |&&/.test(code)
+/** The event whose listeners would let the program survive `error`. Most only log it, and then exit or throw. */
+export function findRecovery(error: unknown, isRejection: boolean): string | undefined {
+  const event = findErrorListener(isRejection)
+  if (event === undefined || trial !== undefined) return undefined
+  const outcome = { hasExited: false }
+  trial = outcome
+  try {
+    programProcess?.emit(event, error)
+    return outcome.hasExited ? undefined : event
+  } catch (thrown) {
+    trial = undefined
+    return event === 'unhandledRejection' && !outcome.hasExited ? findRecovery(thrown, false) : undefined
+  } finally {
+    trial = undefined
+  }
 }
 
 /** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */
@@ -49,13 +62,14 @@ export function run(
   const nodeJs = startProcess({
     id: port.id,
     processInfo,
-    onStdoutLine: (line) => node.handleLine(line),
-    log: port.log,
+    onStdoutLine: (line) => void (trial ?? node.handleLine(line)),
+    log: (text) => void (trial ?? port.log(text)),
     shouldLog: () => logLineCount++ < maxLogLines,
     defer: (task) => queueMicrotask(() => runGuarded(task)),
     exit(call) {
       const error = new Error(`called ${call}, but a node must keep running`)
-      port.fail({ message: `${port.id} ${error.message}`, stack: error.stack }, protocolViolation)
+      if (trial) trial.hasExited = true
+      else port.fail({ message: `${port.id} ${error.message}`, stack: error.stack }, protocolViolation)
       throw error
     },
   })

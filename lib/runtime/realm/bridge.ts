@@ -101,6 +101,7 @@ export type NodeJsModule = {
   run(program: ProgramFactory, port: NodePort, runtime: NodeRuntime, processInfo: ProcessInfo): LoadedProgram
   loadModule(name: string): object
   findErrorListener(isRejection: boolean): string | undefined
+  findRecovery(error: unknown, isRejection: boolean): string | undefined
 }
 
 /** What the realm gives to node-js/main.ts. */

@@ -177,9 +177,9 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     port.fail({ message: feature, stack: getStack(error) }, unsupportedFeatureLabel)
     throw error
   }
-  const findErrorHandling = (isRejection: boolean) => {
+  const describeRecovery = (error: unknown, isRejection: boolean) => {
     try {
-      const event = shim?.findErrorListener(isRejection)
+      const event = shim?.findRecovery(error, isRejection)
       return event && `Recovering from that with \`process.on('${event}')\``
     } catch {
       // The program has replaced a method of `process`.
@@ -191,7 +191,7 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
   port.fail = (error, activity, callSite) => {
     const isThrown =
       activity !== protocolViolation && activity !== failedInit && activity !== unsupportedFeatureLabel
-    const feature = isThrown ? findErrorHandling(false) : undefined
+    const feature = isThrown ? describeRecovery(error, false) : undefined
     if (feature === undefined) fail(error, activity, callSite)
     else
       fail(
@@ -225,7 +225,8 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     installShim,
     shimHost,
     rejectFeature,
-    findErrorHandling,
+    describeRecovery,
+    listensForRejections: () => shim?.findErrorListener(true) !== undefined,
     timeOrigin: now() - uptime(),
   }
 }
@@ -273,7 +274,7 @@ export function reset(): void {
 }
 
 export function describeRejection(reason: unknown): { error: string; stack: string } {
-  const feature = current?.findErrorHandling(true)
+  const feature = current?.describeRecovery(reason, true)
   return {
     error: `${describeError(reason)}${feature ? `. ${feature}` : ''}`,
     stack: getStack(reason),

@@ -6,8 +6,7 @@ export type TimerContext = {
   runtime: NodeRuntime
   immediates: ImmediateQueue
   timersByNumber: { [id: string]: Timeout }
-  /** Describes how the program would handle an uncaught error or rejection, if it would. */
-  findErrorHandling(isRejection: boolean): string | undefined
+  listensForRejections(): boolean
 }
 
 type Callback = (...args: unknown[]) => unknown
@@ -33,7 +32,7 @@ export class Timeout {
       if (name === 'setImmediate') context.immediates.noteFired()
       const result = apply(callback, this, args)
       // The runtime would report an async callback's rejection as a thrown error, which has other listeners.
-      return result !== undefined && context.findErrorHandling(true) ? undefined : result
+      return result !== undefined && context.listensForRejections() ? undefined : result
     }
     const delayMs = +(ms as number)
     this.#context = context

@@ -65,7 +65,7 @@ function findPrivateField(source: string): string | undefined {
   const indent = /^class\b.*\n([ \t]+)/.exec(source)?.[1]
   if (indent === undefined) return undefined
   // The code recorder puts a static block before each private field.
-  const holdsFunction = String.raw` = (?:async )?(?:\(.*\) =>|function\b)`
+  const holdsFunction = String.raw` = (?:async )?(?:\((?:[^()]|\([^()]*\))*\) =>|function\b)`
   return new RegExp(
     String.raw`^${indent}(?:static\{.*?\})?(#[\p{ID_Continue}$]+)(?!${holdsFunction})(?: =|;)`,
     'mu',

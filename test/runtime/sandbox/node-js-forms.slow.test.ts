@@ -75,25 +75,23 @@ it.each([
 it.each([
   ['uncaughtException', 'setTimeout(() => missing)'],
   ['unhandledRejection', 'setTimeout(async () => missing)'],
-])(
-  'names the error that an %s listener gets, and fails the program if that always exits',
-  async (event, code) => {
-    const run = async (listener: string) => {
-      const [trace] = await harness.run(
-        `process.stdin.resume(); process.on('${event}', ${listener}); ${code}`,
-        plan,
-      )
-      expect(trace?.end).toMatchObject({
-        error: expect.stringContaining('ReferenceError: missing is not defined'),
-      })
-      return trace && explainUnsupportedEnd(trace.end)?.message
-    }
-    expect(await run("(error) => { console.error('if?', error); process.exit(1) }")).toBeUndefined()
-    expect(await run('(error) => { if (error.isFatal) process.exit(1) }')).toMatch(
-      /^ReferenceError.*process\.on/,
+])('names the error that an %s listener gets, and fails the program if that exits', async (event, code) => {
+  const run = async (listener: string) => {
+    const [trace] = await harness.run(
+      `process.stdin.resume(); process.on('${event}', ${listener}); ${code}`,
+      plan,
     )
-  },
-)
+    expect(trace?.end).toMatchObject({
+      error: expect.stringContaining('ReferenceError: missing is not defined'),
+    })
+    return trace && explainUnsupportedEnd(trace.end)?.message
+  }
+  expect(await run('(error) => { console.error(error && error.stack); process.exit(1) }')).toBeUndefined()
+  expect(await run('(error) => { throw error }')).toBeUndefined()
+  expect(await run('(error) => { if (error.isFatal) process.exit(1) }')).toMatch(
+    /^ReferenceError.*process\.on/,
+  )
+})
 
 it('gives a second readline interface the messages after init, each as one line', async () => {
   const program = `const open = () => require('readline').createInterface(process.stdin), first = open()

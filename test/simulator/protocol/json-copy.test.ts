@@ -194,6 +194,18 @@ describe('copyBody rejects, and reports the path of,', () => {
     ['a boxed NaN', { n: Object(Number.NaN) }, 'n is NaN'],
     ['undefined in an array', { list: [1, undefined] }, 'list[1] is undefined'],
     ['a sparse array', { list: Object.assign([1], { 2: 3 }) }, 'list[1] is undefined'],
+    [
+      'a private field that only uses a function',
+      {
+        e: new (class Batch {
+          #items = (Array.of(1) ?? []).map((item) => item)
+          count() {
+            return this.#items.length
+          }
+        })(),
+      },
+      '#items',
+    ],
     ['a BigInt', { n: 10n }, 'n is a BigInt'],
     ['a symbol', { deep: [[Symbol('s')]] }, 'deep[0][0] is a symbol'],
     ['a function that was not called', { messages: Set.prototype.values }, 'messages is a function'],
