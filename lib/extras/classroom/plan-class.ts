@@ -3,7 +3,6 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
-import { defaultSeed } from '../../course/track/default-seed.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
@@ -33,8 +32,8 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'isolation' | 'worksh
   mapping: MappingRow[]
   /** The teacher's `--seed`. */
   seed: number | undefined
-  /** For new tasks, if the report has no private seed. */
-  randomSeed: number
+  /** Called for each new task. */
+  drawSeed(): number
   points: TaskPoints
   shard?: Shard | undefined
   /** Recorded so that `class merge` can compare the shards' limits. */
@@ -133,15 +132,14 @@ async function inferTasks({ learners }: Roster, opener: LearnerOpener, track: Tr
 
 /**
  * Without `--seed`, a task keeps its seed, so that resuming regrades nothing and late work gets the same runs.
- * A new task never gets the practice seed, because a program can be tuned to it.
+ * A new task gets a seed of its own, because a learner can compute an earlier task's from its page.
  */
 function chooseSettings(tasks: Task[], saved: ClassTask[], options: ClassOptions): ClassTask[] {
-  const { seed, randomSeed, points } = options
-  const privateSeed = saved.findLast((other) => other.seed !== defaultSeed)?.seed ?? randomSeed
+  const { seed, drawSeed, points } = options
   return tasks.map(({ number, title }) => ({
     task: number,
     title,
-    seed: seed ?? saved.find(({ task }) => task === number)?.seed ?? privateSeed,
+    seed: seed ?? saved.find(({ task }) => task === number)?.seed ?? drawSeed(),
     points: points.get(number),
   }))
 }

@@ -8,15 +8,19 @@ import { echoFile, failing, gradeClass, gradeEcho, readCsv } from './class-fixtu
 
 const listSeeds = (cwd: string) => readCsv(cwd, 'out/attempts.csv').map(({ seed }) => Number(seed))
 
-it('chooses a seed for each report, and keeps it for a rerun and a new task', async () => {
-  const cwd = createTempDir({ 'in/ada/0.1.ts': '' })
+it('chooses a seed for each task of each report, and keeps it for a rerun and late work', async () => {
+  const cwd = createTempDir({ 'in/ada/0.1.ts': '', 'late/bob/0.1.ts': '' })
   const other = createTempDir({ 'in/ada/0.1.ts': '' })
   await gradeEcho(cwd)
   await gradeEcho(other)
   const [seed] = listSeeds(cwd)
   expect([1, ...listSeeds(other)]).not.toContain(seed)
-  await gradeClass(cwd, ['--task', '0.1', '1.1'])
-  expect(listSeeds(cwd)).toEqual([seed, seed])
+  await gradeClass(cwd, ['--task', '0.1', '1.1', '1.2'])
+  const seeds = listSeeds(cwd)
+  expect(seeds[0]).toBe(seed)
+  expect(new Set(seeds).size).toBe(3)
+  await runWorkbench('class late --task 0.1 --report out', { cwd })
+  expect(listSeeds(cwd)).toEqual([...seeds, seed])
 })
 
 it("keeps a task's practice seed, but doesn't give it to a new task in the same run", async () => {

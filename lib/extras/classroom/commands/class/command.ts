@@ -42,7 +42,7 @@ export const classCommand = {
       help: 'Classroom assignments, to match hw1-ada with hw2-ada',
     },
     points: { flags: '--points <task=n...>', help: 'gradebook points for a pass, as in 1.1=10 (default: 1)' },
-    seed: { ...seed, help: "grade with this seed (default: the report's, or else a random one)" },
+    seed: { ...seed, help: 'grade with this seed (default: a random one for each new task)' },
     shard: {
       flags: '--shard <i/n>',
       help: 'grade one of n parts of the class, for `class merge`; needs --task and --seed',

@@ -49,7 +49,7 @@ export async function gradeIntoReport(
     shard: shard === undefined ? undefined : parseShard(shard),
     cpuSeconds: cpuLimit,
     seed,
-    randomSeed: randomInt(defaultSeed + 1, maxSeed + 1),
+    drawSeed: () => randomInt(defaultSeed + 1, maxSeed + 1),
     isolation: isolation.kind,
     layout,
     report,
