@@ -24,6 +24,10 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.27"
+          cache: false
       - run: npm ci
       - run: npm run check
 
@@ -37,9 +41,10 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 26
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
+          cache: false
       # Ubuntu's AppArmor policy blocks the user namespaces that bubblewrap needs.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       # The script installs the prerequisites as root, and then tests as another user.

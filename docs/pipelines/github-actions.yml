@@ -1,6 +1,6 @@
 # Grades a class in eight parallel jobs and uploads the report as an artifact. Save this in .github/workflows/ in a
 # private repository that depends on the workbench and has the class export in submissions/. Put a random number of 12
-# digits in a secret named GRADING_SEED. Each run starts a new report. See ../teaching.md.
+# digits in a secret named GRADING_SEED, and change it for each assignment. Each run starts a new report. See ../teaching.md.
 name: Grade the class
 on:
   workflow_dispatch:
@@ -26,6 +26,10 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 26
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.27"
+          cache: false
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y bubblewrap
       # Ubuntu forbids the user namespaces that bubblewrap needs.

@@ -3,8 +3,8 @@
 #
 #   SHARDS=100 sh slurm.sh submissions --task 1.1 1.2 --seed "$MY_SEED"
 #
-# The arguments go to `workbench class`. Every node needs Node.js, `workbench` on the PATH, bubblewrap 0.8 or later, and
-# unprivileged user namespaces. Set SBATCH_PARTITION and SBATCH_ACCOUNT if your cluster requires them.
+# The arguments go to `workbench class`. Every node needs Node.js 26, Go 1.27, `workbench` on the PATH, bubblewrap 0.8 or later,
+# and unprivileged user namespaces. Set SBATCH_PARTITION and SBATCH_ACCOUNT if your cluster requires them.
 set -eu
 shards=${SHARDS:-8}
 mkdir -p logs
