@@ -10,7 +10,14 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { collapseWhitespace, createCleanEnv, createTempDir, waitForExit } from '../../cli/workbench.ts'
+import {
+  collapseWhitespace,
+  createCleanEnv,
+  createDirWithWorkspace,
+  createTempDir,
+  spawnWorkbench,
+  waitForExit,
+} from '../../cli/workbench.ts'
 import {
   addWork,
   createMachine,
@@ -158,14 +165,12 @@ describe.runIf(canMount)('a clone that is mounted into a container', () => {
 it.runIf(spawnSync('go', ['version']).status === 0)(
   'Go builds in a repository that Git refuses to read',
   async () => {
-    const { link, beside, run } = createMachine()
-    await run(['start', '0.1', '--lang', 'go'])
-    git(beside, 'init', '--quiet')
+    const cwd = await createDirWithWorkspace()
+    await spawnWorkbench(['start', '0.1', '--lang', 'go'], { cwd })
+    git(cwd, 'init', '--quiet')
     // Git's own switch for a repository that belongs to another user.
-    const { stdout } = await run(['grade', '0.1', '--json'], link, {
-      GIT_TEST_ASSUME_DIFFERENT_OWNER: '1',
-      GOFLAGS: '-buildvcs=auto',
-    })
+    const env = { GIT_TEST_ASSUME_DIFFERENT_OWNER: '1', GOFLAGS: '-buildvcs=auto' }
+    const { stdout } = await spawnWorkbench(['grade', '0.1', '--json'], { cwd, env })
     // The stub built and ran, and didn't reply.
     expect(JSON.parse(stdout).reports[0].verdict).toBe('violated')
   },
