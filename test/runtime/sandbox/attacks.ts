@@ -105,8 +105,8 @@ const exceptions: Attack[] = [
     expected: { ...unhandled, ...atLine(7, 10), error: expect.stringMatching(/^NodeError: .*n99.*50 ms/) },
   },
   {
-    name: 'a class instance in a message',
-    program: inHandler('class P {}; node.send("n1", { type: "x", p: new P() })'),
+    name: 'a private field in a message',
+    program: inHandler('class P { #x = 1 }; node.send("n1", { type: "x", p: new P() })'),
     expected: { ...inSnippet, error: expect.stringMatching(/^TypeError: p .*\bP\b/) },
   },
   {
@@ -313,7 +313,7 @@ function buildNonJsonReplies(): Attack[] {
     ['a BigInt', 'const a = 1n', /^TypeError: a .*BigInt/],
     ['NaN', 'const a = NaN', /^TypeError: a .*NaN/],
     ['an undefined array element', 'const a = [undefined]', /^TypeError: a\[0\] .*undefined/],
-    ['a Date', 'const a = new Date()', /^TypeError: a .*Date/],
+    ['an invalid Date', 'const a = new Date(NaN)', /^TypeError: a .*Date/],
     ['a Map', 'const a = new Map()', /^TypeError: a .*Map/],
     ['a function', 'const a = () => 1', /^TypeError: a .*function/],
   ]
