@@ -26,6 +26,7 @@ it.each([
     'Week 1,,\n\nIdentifier,Email address,\n,,\nParticipant 1,a@x,\nParticipant 2,b@x',
   ],
   ['German headings', 'E-Mail-Adresse\tID\na@x\tTeilnehmer/in1\nb@x\tTeilnehmer/in2'],
+  ['reordered Polish headings', 'Ocena,E-mail,Identyfikator\n1.00,a@x,Uczestnik 1\n1.00,b@x,Uczestnik 2'],
   ['Polish headings', 'Identyfikator,E-mail\nUczestnik 1,a@x\nUczestnik 2,b@x'],
 ])('reads a worksheet with %s', (_, text) => {
   expect(readEmails(text)).toEqual([
@@ -55,7 +56,7 @@ it.each([
   ['', "it's empty"],
   ['Identifier,Email address\n,\n', 'it lists no learners'],
   ['Identifier,Full name\nParticipant 1,a@gmail.com', 'expected a header'],
-  ['Ocena,E-mail,Identyfikator\n100.00,a@x,Uczestnik 1', 'row 2 has "100.00" under "Ocena"'],
+  ['Ocena,E-mail\n100.00,a@x', 'row 2 has "100.00" under "Ocena"'],
   ['Identifier,Email address\n\nParticipant 1,', 'row 3 has "" under "Email address"'],
   ['Identifier,Email address\nParticipant 1,a@x\nParticipant 1,b@x', 'and so does an earlier row'],
 ])('rejects the worksheet %j', (text, cause) => {

@@ -38,7 +38,7 @@ export function readMapping(file: string, requireTask: (name: string) => Task): 
 }
 
 /** Cells are encoded like file names, so they're safe to print. Throws a UserError if the file is missing. */
-export function readPrintableRows(file: string): CsvRow[] {
+function readPrintableRows(file: string): CsvRow[] {
   return readCsv(file).map(({ number, cells }) => ({
     number,
     cells: cells.map((cell) => formatFileName(Buffer.from(cell))),

@@ -4,7 +4,7 @@
 import { groupBy } from '../../../common/collections.ts'
 import { UserError } from '../../../common/user-error.ts'
 import type { ClassEntry, ClassManifest, Participant, Worksheet } from '../records/records.ts'
-import { isDefaultGroup } from './export-names.ts'
+import { formatFileName, isDefaultGroup } from './export-names.ts'
 
 /** An entry as it counts for one row. `id` finds its attempts, which a group's members share. */
 export type LearnerEntry = ClassEntry & {
@@ -33,15 +33,17 @@ export function resolveEntries(manifest: ClassManifest): LearnerEntry[] {
 function listGroupExports({ entries, worksheets = [] }: ClassManifest): GroupExport[] {
   const folders = groupBy(entries.filter(isFromMoodle), ({ source }) => source)
   return [...folders].flatMap(([source, entries]) => {
+    const namesFolders = ({ participants }: Worksheet): boolean => {
+      const names = new Set(participants.flatMap(({ groups }) => groups.map(toGroupKey)))
+      return entries.filter(({ name }) => names.has(toGroupKey(name))).length > entries.length / 2
+    }
     // A group may be named after its only member.
     const isIndividual = worksheets.some(
-      (sheet) => !hasGroups(sheet) && compareNames(entries, listNames(sheet)).kind === 'same',
+      (sheet) => !namesFolders(sheet) && compareNames(entries, listNames(sheet)).kind === 'same',
     )
-    const sheets = worksheets.filter(({ participants, sources }) => {
-      const names = new Set(participants.flatMap(({ groups }) => groups.map(toGroupKey)))
-      const named = entries.filter(({ name }) => names.has(toGroupKey(name)))
-      return sources.includes(source) || (!isIndividual && named.length > entries.length / 2)
-    })
+    const sheets = worksheets.filter(
+      (sheet) => sheet.sources.includes(source) || (!isIndividual && namesFolders(sheet)),
+    )
     const tasks = [...new Set(entries.flatMap(({ tasks }) => tasks))]
     return sheets.length === 0 ? [] : { source, entries, tasks, sheets }
   })
@@ -124,8 +126,6 @@ function toGroupKey(name: string): string {
 }
 
 const isFromMoodle = ({ id }: ClassEntry): boolean => id.startsWith('moodle:')
-const hasGroups = ({ participants }: Worksheet): boolean =>
-  participants.some(({ groups }) => groups.length > 0)
 
 /** Adds a run's worksheets, and records which one belongs to each folder of groups. Throws a UserError if they conflict. */
 export function addWorksheets(
@@ -209,7 +209,9 @@ type Named = Pick<ClassEntry, 'id' | 'name' | 'source'>
 /** With anonymous submissions, a folder is named like the identifier. */
 function listNames({ name: source, participants }: Worksheet): Named[] {
   return participants.flatMap(({ id, name, identifier }) =>
-    name === undefined ? [] : [identifier, name].map((name) => ({ id: `moodle:${id}`, name, source })),
+    name === undefined
+      ? []
+      : [formatFileName(Buffer.from(identifier)), name].map((name) => ({ id: `moodle:${id}`, name, source })),
   )
 }
 
@@ -254,7 +256,7 @@ export function checkMoodleIds(manifest: ClassManifest, previous: ClassManifest 
     throw new UserError(
       'ambiguous-learner',
       `${a.name} in ${a.source} and ${b.name} in ${b.source} have the same Moodle ID, so the report is unchanged. ` +
-        'If one is a group, pass its worksheet with --worksheet, and check that it has a column named "Group". ' +
+        'If one is a group, pass its worksheet with --worksheet, and check that it lists the groups. ' +
         'If they are the same learner, give them the same name.',
     )
 }
