@@ -27,6 +27,7 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
     emails: { ...previous?.emails, ...run.emails },
     assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
     attempts: previous?.attempts ?? {},
+    hasAbsentZeros: undefined,
   }
   const manifest = addWorksheets(joined, previous, run)
   // A shard sees only some of the learners, so the merge checks them.

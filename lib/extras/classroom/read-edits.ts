@@ -178,7 +178,10 @@ function checkTotal(sheetRow: SheetRow, values: string[], written: RowStamp['gra
 
 /** Without a stamp, what we wrote is what the saved attempts give. */
 function recomputeStamp({ folder, manifest, typed, learner }: SheetRow): RowStamp {
-  return stampRow(readGradebookRow({ folder, manifest, typed }, learner), manifest.tasks)
+  const stamp = stampRow(readGradebookRow({ folder, manifest, typed }, learner), manifest.tasks)
+  for (const [task, grade] of manifest.hasAbsentZeros ? stamp.grades : [])
+    if (!grade.isTyped && !learner.entries.some(({ tasks }) => tasks.includes(task))) grade.value = '0'
+  return stamp
 }
 
 export function readGradebookRow(

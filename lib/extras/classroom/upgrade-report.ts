@@ -3,7 +3,7 @@ import { UserError } from '../../common/user-error.ts'
 import { findClassroomPrefix } from './intake/export-names.ts'
 import { formatPrefix, formatVersion, reportFormat } from './records/records.ts'
 
-// Releases 1.0.0 to 3.2.3 wrote format 3. These schemas name only the fields that need converting.
+// Releases 1.0.0 to 3.2.3 wrote format 3, and 4.0.0 wrote format 4. These schemas name only the fields that need converting.
 
 const manifest3 = z.looseObject({
   format: z.literal(`${formatPrefix}3`),
@@ -20,10 +20,12 @@ const attemptFile3 = z.looseObject({
   }),
 })
 
+const file4 = z.looseObject({ format: z.literal(`${formatPrefix}4`) })
+
 const versionedFile = z.object({ format: z.string().startsWith(formatPrefix) })
 
 /**
- * Converts a report folder's parsed manifest or attempt file to the current format. The caller validates the result.
+ * Converts a report folder's parsed manifest, attempt or typed grades to the current format. The caller validates the result.
  * Throws a UserError if the format is newer than ours.
  */
 export function upgradeReportFile(file: unknown, path: string): unknown {
@@ -35,10 +37,16 @@ export function upgradeReportFile(file: unknown, path: string): unknown {
       `Can't read ${path}: a newer release of the workbench wrote it, in format ${version}. ` +
         `This release reads formats up to ${formatVersion}. Update the workbench, and run the command again.`,
     )
+  const saved = file4.safeParse(file).data ?? upgradeFormat3(file)
+  if (saved === undefined) return file
+  return { ...saved, format: reportFormat, ...('entries' in saved && { hasAbsentZeros: true }) }
+}
+
+function upgradeFormat3(file: unknown): object | undefined {
   const manifest = manifest3.safeParse(file).data
-  if (manifest) return { ...manifest, format: reportFormat, entries: manifest.entries.map(upgradeEntry) }
+  if (manifest) return { ...manifest, entries: manifest.entries.map(upgradeEntry) }
   const saved = attemptFile3.safeParse(file).data
-  return saved ? { ...saved, format: reportFormat, attempt: upgradeAttempt(saved.attempt) } : file
+  return saved && { ...saved, attempt: upgradeAttempt(saved.attempt) }
 }
 
 type Entry3 = z.infer<typeof manifest3>['entries'][number]

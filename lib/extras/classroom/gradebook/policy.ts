@@ -16,7 +16,7 @@ export function selectResult(
   history: AttemptHistory,
 ): ClassRecord {
   const attempts = history.attempts.filter((attempt) => attempt.task === task)
-  const describeGap = (kind: 'missing' | 'refused' | 'broke', why: string) => ({
+  const describeGap = (kind: 'absent' | 'refused' | 'broke', why: string) => ({
     learner: name,
     task,
     title,
@@ -38,7 +38,7 @@ export function selectResult(
           ? describeGap('refused', doubt)
           : describeGap('broke', `Grading didn't finish. Grade task ${task} in ${source} again.`),
       )
-  return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
+  return candidates.sort(compareResults)[0] ?? describeGap('absent', 'Not in any export for this task.')
 }
 
 /** When unsure, never score: a failed attempt has no grade while we may have graded the wrong code. */

@@ -9,6 +9,7 @@ export function classifyStanding(standing: Standing): StandingCategory {
       return standing.report.verdict === 'passed' ? 'passed' : 'failed'
     case 'missing':
       return 'missing'
+    case 'absent':
     case 'refused':
     case 'needs-go':
     case 'broke':

@@ -9,7 +9,7 @@ export const formatPrefix = 'gossip-workbench-class/'
  * Increase this, and extend `upgradeReportFile`, when saved files no longer fit these schemas, or saved sections no
  * longer fit the page's styles or script.
  */
-export const formatVersion = 4
+export const formatVersion = 5
 export const reportFormat = `${formatPrefix}${formatVersion}` as const
 
 const outcomeSchema = z.discriminatedUnion('kind', [
@@ -20,8 +20,11 @@ const outcomeSchema = z.discriminatedUnion('kind', [
     /** HTML for the learner's page. */
     section: z.string(),
   }),
-  /** missing: not submitted. refused: not gradable. needs-go: the machine lacks Go or a module. broke: it failed. */
-  z.object({ kind: z.enum(['missing', 'refused', 'needs-go', 'broke']), why: z.string() }),
+  /**
+   * absent: in none of the task's exports. missing: in an export, without a program. refused: not gradable.
+   * needs-go: the machine lacks Go or a module. broke: it failed.
+   */
+  z.object({ kind: z.enum(['absent', 'missing', 'refused', 'needs-go', 'broke']), why: z.string() }),
 ])
 
 const isolationSchema = z.enum(['bubblewrap', 'processes'])
@@ -156,6 +159,8 @@ export const manifestSchema = z.object({
   /** The names of each `id`'s attempt files when a run last finished, so that a lost file is noticed. */
   attempts: z.record(z.string(), z.array(z.string().regex(attemptFileName))),
   isFinished: z.boolean(),
+  /** Set by the upgrade if gradebook.csv is from a release that wrote 0 for an absent learner. The next run clears it. */
+  hasAbsentZeros: z.literal(true).optional(),
 })
 
 /** The result of grading one submission for one task. A report never deletes one. */

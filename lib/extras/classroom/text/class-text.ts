@@ -1,4 +1,5 @@
 import { groupBy } from '../../../common/collections.ts'
+import { formatList } from '../../../common/format.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../../render/format/text.ts'
 import type { ClassOverview, Standing } from '../gradebook/overview.ts'
@@ -50,6 +51,11 @@ export function renderClassOverview(
   }
   const renderSection = (title: string, lines: string[]) =>
     lines.length === 0 ? [] : ['', paint('title', title), ...lines]
+  const decided = new Set(typedGrades.map(({ learner, task }) => `${task} ${learner}`))
+  const undecided = learners.map(({ learner, standings }) => ({
+    learner,
+    standings: standings.filter(({ task }) => !decided.has(`${task} ${learner}`)),
+  }))
   const headings = tasks.map(({ task }) => padEnd(task, columnWidth))
   const grid = gridRows.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell)))
   return [
@@ -59,7 +65,8 @@ export function renderClassOverview(
     '',
     ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),
     ...renderSection(typedGradesTitle, renderTypedGrades(typedGrades, width)),
-    ...renderSection('Not graded', renderUngraded(learners, typedGrades, width)),
+    ...renderSection('Not graded', renderUngraded(undecided, width)),
+    ...renderSection('Absent from the exports, so left blank', renderAbsent(tasks, undecided, width)),
     ...renderSection('Skipped files', renderSkipped(skipped, width)),
     ...renderSection(
       mistakesTitle,
@@ -109,16 +116,11 @@ function renderTypedGrades(grades: ClassOverview['typedGrades'], width: number):
 }
 
 /** One unreadable file can affect all of a learner's tasks, so tasks with the same reason share an entry. */
-function renderUngraded(
-  learners: ClassOverview['learners'],
-  typedGrades: ClassOverview['typedGrades'],
-  width: number,
-): string[] {
-  const decided = new Set(typedGrades.map(({ learner, task }) => `${task} ${learner}`))
+function renderUngraded(learners: ClassOverview['learners'], width: number): string[] {
   const entries = learners.flatMap(({ learner, standings }) => {
     const ungraded = standings
       .filter((standing) => standing.kind !== 'graded')
-      .filter(({ kind, task }) => kind !== 'missing' && !decided.has(`${task} ${learner}`))
+      .filter(({ kind }) => kind !== 'missing' && kind !== 'absent')
     return [...groupBy(ungraded, ({ why }) => why)].map(([why, group]) => ({
       learner,
       why,
@@ -131,6 +133,21 @@ function renderUngraded(
   if (entries.length > maxUngradedShown)
     lines.push(`See grades.csv for all ${entries.flatMap(({ tasks }) => tasks).length}.`)
   return lines.flatMap((line) => wrapIndented('  ', sanitize(line), width))
+}
+
+function renderAbsent(
+  tasks: ClassOverview['tasks'],
+  learners: ClassOverview['learners'],
+  width: number,
+): string[] {
+  return tasks.flatMap(({ task }) => {
+    const names = learners
+      .filter(({ standings }) => standings.some((own) => own.task === task && own.kind === 'absent'))
+      .map(({ learner }) => learner)
+    if (names.length === 0) return []
+    const rest = names.length > maxUngradedShown ? '. See grades.csv for all.' : ''
+    return wrapIndented(`  ${task}: `, sanitize(formatList(names, maxUngradedShown)) + rest, width)
+  })
 }
 
 function renderSkipped(skipped: ClassOverview['skipped'], width: number): string[] {

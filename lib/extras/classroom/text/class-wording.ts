@@ -21,6 +21,8 @@ export function getStandingBadge(
     }
     case 'missing':
       return { glyph: skipped, label: 'not submitted', tone: 'quiet' }
+    case 'absent':
+      return { glyph: '?', label: 'absent', tone: 'warn' }
     case 'refused':
     case 'needs-go':
     case 'broke':

@@ -57,9 +57,9 @@ it.each([
   expect(readGradebook(cwd)).toEqual([
     'Mo,6,,,,,',
     'kim (1),1,,10,,,task 0.1',
-    'kim (2),2,,0,,,',
-    'lee (3),3,,,0,,',
-    'lee (4),4,,0,,,',
+    'kim (2),2,,,,,',
+    'lee (3),3,,,,,',
+    'lee (4),4,,,,,',
   ])
 })
 
@@ -97,7 +97,7 @@ it('loses no grade to late work, a forgotten seed, or a leftover file in an expo
   writeFileSync(join(cwd, 'in/cy_3_9_0.1.ts'), '')
   await runClass(cwd, 'in --seed 7')
   await runClass(cwd, 'late --task 0.1 --seed 7')
-  expect(readGradebook(cwd)).toEqual(['ada,1,,1,0,1,', 'bob,2,,1,0,1,task 0.1', 'cy,3,,,0,,'])
+  expect(readGradebook(cwd)).toEqual(['ada,1,,1,0,1,', 'bob,2,,1,,,task 0.1', 'cy,3,,,0,,'])
   for (const folder of ['late', 'in']) {
     await runClass(cwd, `${folder} --task 0.1 --seed 7`)
     expect(readGradebook(cwd)).toHaveLength(3)

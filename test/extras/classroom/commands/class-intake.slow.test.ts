@@ -132,7 +132,7 @@ it('matches Classroom learners in any folder, in a report from 1.0.0 too', async
   const manifest = join(cwd, 'class-report/class.json')
   writeFileSync(
     manifest,
-    readFileSync(manifest, 'utf8').replace('"prefix":"hw1-",', '').replace('class/4', 'class/3'),
+    readFileSync(manifest, 'utf8').replace('"prefix":"hw1-",', '').replace('class/5', 'class/3'),
   )
   expect((await runWorkbench('class late --task 0.1', { cwd })).code).toBe(0)
   await expectUsageError('class next --task 1.1', 'ambiguous-learner', cwd)

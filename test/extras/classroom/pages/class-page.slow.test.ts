@@ -35,7 +35,7 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     })),
   )
   const manifest: ClassManifest = {
-    format: 'gossip-workbench-class/4',
+    format: 'gossip-workbench-class/5',
     version: '',
     isolation: 'bubblewrap',
     tasks: [],
