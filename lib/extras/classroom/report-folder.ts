@@ -17,6 +17,7 @@ import {
   attemptFileSchema,
   type ClassAttempt,
   type ClassManifest,
+  type ClassTask,
   manifestSchema,
   reportFormat,
   type Worksheet,
@@ -272,11 +273,18 @@ export function listMoodleFiles({ worksheets = [], shard }: ClassManifest): Map<
   )
 }
 
+/** Names each task's file for Canvas to import. Any class that isn't from Moodle may keep its grades there. */
+export function listCanvasFiles({ tasks, entries, shard }: ClassManifest): Map<ClassTask, string> {
+  if (shard || entries.every(({ account }) => account?.platform === 'moodle')) return new Map()
+  return new Map(tasks.map((entry) => [entry, `canvas-${entry.task}.csv`]))
+}
+
 function listOutputs(manifest: ClassManifest): Set<string> {
   const learners = listLearners(manifest)
   const pages = [
     ...learners.map(({ name }) => pageFile(name)),
     ...listResultsPages(learners).map(({ file }) => file),
   ]
-  return new Set([manifestFile, ...summaryFiles, ...pages, ...listMoodleFiles(manifest).values()])
+  const imports = [...listMoodleFiles(manifest).values(), ...listCanvasFiles(manifest).values()]
+  return new Set([manifestFile, ...summaryFiles, ...pages, ...imports])
 }

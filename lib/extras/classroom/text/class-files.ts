@@ -83,6 +83,19 @@ export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]
   return byteOrderMark + renderCsv([columns, ...rows])
 }
 
+/** Canvas takes a blank cell as erasing the grade, so this has one task, and only the learners who have a grade for it. */
+export function renderCanvasCsv(task: ClassTask, tasks: ClassTask[], gradebook: GradebookRow[]): string {
+  const { name, id, section } = headings
+  const rows = gradebook.flatMap(({ learner, points, typedGrades, typedTexts }) => {
+    const grade = typedGrades.get(task.task)?.value === 'EX' ? 'EX' : points[tasks.indexOf(task)]
+    if (grade === undefined) return []
+    // In Canvas, a Moodle ID would be another person's.
+    const canvasId = learner.account?.platform === 'canvas' ? learner.account.id : ''
+    return [[learner.name, typedTexts.get(id) ?? canvasId, typedTexts.get(section) ?? '', String(grade)]]
+  })
+  return byteOrderMark + renderCsv([[name, id, section, getTaskHeading(task)], ...rows])
+}
+
 export function renderSkippedCsv(files: SkippedFile[]): string {
   const rows = files.map(({ learner = '', path, reason }) => [learner, path, reason, skipReasonText[reason]])
   return byteOrderMark + renderCsv([['learner', 'file', 'reason', 'note'], ...rows])

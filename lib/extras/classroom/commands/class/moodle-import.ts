@@ -3,11 +3,14 @@ import { hash } from 'node:crypto'
 import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { sum } from '../../../../common/collections.ts'
+import { formatList } from '../../../../common/format.ts'
 import { readIfExists, withDiskErrors } from '../../../../course/workspace/disk-error.ts'
 import { defaultPoints, type GradebookRow } from '../../gradebook/gradebook.ts'
 import type { ClassManifest, Worksheet } from '../../records/records.ts'
 import { listMoodleFiles, type ReportFolder } from '../../report-folder.ts'
 import { byteOrderMark, renderCsv } from '../../text/class-files.ts'
+
+const maxNamesShown = 200
 
 /** Writes a file for each worksheet, and returns the manifest with their checksums. */
 export function writeMoodleFiles(
@@ -17,6 +20,7 @@ export function writeMoodleFiles(
   notify: (message: string) => void,
 ): ClassManifest {
   const files = listMoodleFiles(manifest)
+  const emails = new Set(gradebook.map(({ learner }) => learner.entries[0].email))
   const worksheets = manifest.worksheets?.map((sheet) => {
     const file = files.get(sheet)
     if (file === undefined || sheet.headings === undefined) {
@@ -37,6 +41,17 @@ export function writeMoodleFiles(
     // Moodle skips a grade that is out of range.
     const tooHigh = [...grades.values()].filter((grade) => grade > maxGrade).length
     if (tooHigh > 0) notify(`Warning: ${file} leaves out the grades above ${maxGrade} (${tooHigh} in all).`)
+    const listNames = (isListed: (email: string) => boolean): string[] =>
+      sheet.participants.filter(({ email }) => isListed(email)).map(({ name, email }) => name ?? email)
+    const unseen = listNames((email) => !emails.has(email))
+    if (maxPoints !== undefined && unseen.length > 0)
+      notify(`Absent from every export, so left blank in ${file}: ${formatList(unseen, maxNamesShown)}.`)
+    const zeros = listNames((email) => grades.get(email) === 0)
+    if (zeros.length > 0)
+      notify(
+        `Moodle 5.3 ignores a 0 in an imported worksheet. After you import ${file}, ` +
+          `you may have to enter 0 by hand for ${formatList(zeros, maxNamesShown)}.`,
+      )
     // Any other column could reset a learner's feedback to what it was when the worksheet was downloaded.
     const rows = sheet.participants.map(({ identifier, email, modified }) => {
       const grade = grades.get(email)

@@ -15,7 +15,7 @@ import { listLookalikes } from '../../intake/lookalikes.ts'
 import { readWorksheet } from '../../intake/worksheet.ts'
 import { mergeShards } from '../../merge.ts'
 import type { ClassManifest } from '../../records/records.ts'
-import { ReportFolder } from '../../report-folder.ts'
+import { listCanvasFiles, ReportFolder } from '../../report-folder.ts'
 import { lockReport } from '../../report-lock.ts'
 import { renderClassOverview } from '../../text/class-text.ts'
 import type { ClassInvocation } from './command.ts'
@@ -88,6 +88,9 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   // A large class can have more lines than a call can have arguments.
   for (const line of renderClassOverview(overview, context.style)) context.print(line)
   context.print('', `Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)
+  const canvasFiles = [...listCanvasFiles(manifest).values()]
+  if (canvasFiles.length > 0 && manifest.entries.some(({ account }) => account?.platform === 'canvas'))
+    context.print(`Import into Canvas: ${formatList(canvasFiles)}`)
   const kinds = overview.learners.flatMap(({ standings }) => standings.map(({ kind }) => kind))
   const goCount = kinds.filter((kind) => kind === 'needs-go').length
   if (goCount > 0)

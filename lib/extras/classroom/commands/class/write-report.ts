@@ -19,12 +19,13 @@ import { renderClassPage, renderResultsPage } from '../../pages/class-page.tsx'
 import { renderLearnerPage } from '../../pages/learner-page.ts'
 import { readEdits } from '../../read-edits.ts'
 import type { ClassManifest } from '../../records/records.ts'
-import { listResultsPages, pageFile, type ReportFolder } from '../../report-folder.ts'
+import { listCanvasFiles, listResultsPages, pageFile, type ReportFolder } from '../../report-folder.ts'
 import {
   attemptsCsvHeader,
   buildClassSuites,
   gradesCsvHeader,
   renderAttemptsRows,
+  renderCanvasCsv,
   renderGradebookCsv,
   renderGradesRows,
   renderSkippedCsv,
@@ -55,6 +56,8 @@ export async function writeClassReport(
   if (readGradebook() !== before) return writeClassReport(folder, manifest, signal, notify)
   gradebookCsv.commit()
   folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
+  for (const [task, file] of listCanvasFiles(manifest))
+    folder.write(file, renderCanvasCsv(task, manifest.tasks, gradebook))
   folder.finish(writeMoodleFiles(folder, manifest, gradebook, notify))
   return overview
 }
