@@ -1,120 +1,164 @@
-// Finds what a teacher changed in gradebook.csv.
+// Finds what a teacher changed in gradebook.csv. Each edit counts, is kept as text, or throws an error that names its cell.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { sum } from '../../common/collections.ts'
+import { formatList } from '../../common/format.ts'
 import { UserError } from '../../common/user-error.ts'
 import { sanitize } from '../../render/format/text.ts'
 import {
+  formatLateTasks,
   getRowKey,
   getTaskHeading,
+  getTextKey,
   gradebookFile,
   headings,
-  lateTasksPattern,
+  listColumns,
   parseStamp,
   type RowStamp,
 } from './gradebook/columns.ts'
-import { buildGradebookRow, type GradebookRow, stampRow } from './gradebook/gradebook.ts'
+import { buildGradebookRow, defaultPoints, type GradebookRow } from './gradebook/gradebook.ts'
 import { selectResult } from './gradebook/policy.ts'
+import { hasId, indexLearners, isSameId, type LearnerFinder } from './gradebook/row-names.ts'
 import type { TypedCells } from './gradebook/typed-cells.ts'
 import { upgradeGradebook } from './gradebook/upgrade-gradebook.ts'
 import { type CsvRow, readCsv } from './intake/csv.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
 import { isGarbled } from './intake/mapping.ts'
-import type { ClassManifest } from './records/records.ts'
+import type { ClassManifest, ClassTask } from './records/records.ts'
 import type { ReportFolder } from './report-folder.ts'
 
-/** `isStamped` is false if a row lacked its stamp, so that its edits can't be found again once the grades change. */
-export type GradebookEdits = { typed: TypedCells; isStamped: boolean }
+/** If `isUpgraded`, the file must be rewritten before the grades change, or its edits can't be found again. */
+export type GradebookEdits = { typed: TypedCells; isUpgraded: boolean }
 
-type Sheet = {
-  folder: ReportFolder
-  manifest: ClassManifest
-  typed: TypedCells
-  path: string
-  columns: string[]
-}
+type Report = { folder: ReportFolder; manifest: ClassManifest; typed: TypedCells; learners: ClassLearner[] }
+type Sheet = Report & { path: string; columns: string[]; isUpgraded: boolean }
+type SheetRow = Sheet & { row: CsvRow; learner: ClassLearner; stamp: RowStamp }
 
-type SheetRow = Sheet & { row: CsvRow; learner: ClassLearner; stamp: RowStamp | undefined }
+const undoAdvice = 'Undo the change, or move the file away and type your latest edits into the new one.'
 
 /**
  * Returns the report's typed cells, with the edits in its gradebook applied. It writes nothing, and reading the same file
- * twice gives the same result. Throws a UserError that names a cell if it can't understand an edit.
+ * twice gives the same result. `nextTasks` have the points that the grades will be exported with.
  */
-export function readEdits(folder: ReportFolder, manifest: ClassManifest): GradebookEdits {
-  const typed = folder.readTypedCells()
+export function readEdits(
+  folder: ReportFolder,
+  manifest: ClassManifest,
+  nextTasks = manifest.tasks,
+): GradebookEdits {
+  const report = { folder, manifest, typed: folder.readTypedCells(), learners: listLearners(manifest) }
   const path = join(folder.path, gradebookFile)
-  const [header, ...rows] = existsSync(path) ? upgradeGradebook(readCsv(path)) : []
-  if (header === undefined) return { typed, isStamped: true }
-  const ours = [...Object.values(headings), ...manifest.tasks.map(getTaskHeading)]
-  const columns = header.cells.map((cell) => ours.find((name) => normalize(name) === normalize(cell)) ?? cell)
-  const sheet: Sheet = { folder, manifest, typed, path, columns }
-  if (!columns.includes(headings.name))
-    reject({ path, row: header }, 0, `The first row should have the headings, such as "${headings.name}".`)
-  const repeated = columns.findIndex((name, index) => name !== '' && columns.indexOf(name) < index)
-  if (repeated >= 0) reject({ path, row: header }, repeated, 'Another column has the same heading.')
-
-  const learners = listLearners(manifest)
-  const byKey = new Map(learners.flatMap((learner) => learner.ids.map((id) => [getRowKey(id), learner])))
-  const byName = new Map(learners.map((learner) => [learner.name, learner]))
-  const nameColumn = columns.indexOf(headings.name)
-  const seen = new Set<string>()
-  let isStamped = true
-  for (const row of rows) {
-    const name = row.cells[nameColumn] ?? ''
-    const stampText = row.cells[columns.indexOf(headings.stamp)]
-    const stamp = stampText ? parseStamp(stampText) : undefined
-    // We write an apostrophe before a name that looks like a formula.
-    const named = byName.get(name) ?? byName.get(name.replace(/^'/, ''))
-    const learner = stamp ? byKey.get(stamp.key) : (named ?? findRespelled(learners, name))
-    if (learner === undefined && stamp && named)
-      reject(
-        { path, row },
-        columns.indexOf(headings.stamp),
-        'That column must stay as we wrote it. Undo the change.',
-      )
-    if (learner === undefined) reject({ path, row }, nameColumn, describeUnknownName(name))
-    if (!mayBeSameName(learner, name) || (named && named !== learner))
-      reject(
-        { path, row },
-        nameColumn,
-        `The row's "${headings.stamp}" is that of ${learner.name}. Restore the name, and sort only whole rows.`,
-      )
-    const key = stamp?.key ?? learner.name
-    if (seen.has(key)) reject({ path, row }, nameColumn, 'An earlier row has the same learner.')
-    seen.add(key)
-    isStamped &&= stamp !== undefined
-    readGrades({ ...sheet, row, learner, stamp })
-    readTexts({ ...sheet, row, learner, stamp })
+  const [header, ...rows] = existsSync(path) ? readCsv(path) : []
+  const sheetRows = header ? readSheet(report, path, header, rows) : []
+  for (const sheetRow of sheetRows) {
+    readGrades(sheetRow)
+    readTexts(sheetRow)
   }
-  return { typed, isStamped }
+  checkPoints(report, path, sheetRows, nextTasks)
+  return { typed: report.typed, isUpgraded: sheetRows[0]?.isUpgraded ?? false }
 }
 
-const normalize = (heading: string): string => heading.toLowerCase().replace(/[\s_]+/g, ' ')
+/** Checks that the file has every row and column that we wrote, and records the order of the columns. */
+function readSheet(report: Report, path: string, first: CsvRow, others: CsvRow[]): SheetRow[] {
+  const { manifest, learners, typed } = report
+  const ours = [...listColumns(manifest.tasks), headings.stamp]
+  const normalize = (heading: string): string => heading.toLowerCase().replace(/[\s_]+/g, ' ')
+  const cells = first.cells.map((cell) => ours.find((name) => normalize(name) === normalize(cell)) ?? cell)
+  for (const [index, heading] of cells.entries())
+    if (heading !== '' && cells.indexOf(heading) < index)
+      reject({ path, row: first }, index, 'Another column has the same heading.')
+    else if (isGarbled(heading)) reject({ path, row: first }, index, garbledAdvice)
+  const requireColumns = (columns: string[], required: string[]): void => {
+    const missing = required.find((heading) => !columns.includes(heading))
+    if (missing === undefined) return
+    // The column was renamed if a heading is new, and otherwise deleted.
+    const renamed = cells.findIndex(
+      (cell) => cell !== '' && !ours.includes(cell) && !typed.columns.includes(cell),
+    )
+    const index =
+      renamed >= 0 && ours.includes(cells[ours.indexOf(missing)] ?? '') ? renamed : ours.indexOf(missing)
+    reject({ path, row: first }, index, `The first row needs the heading "${missing}". ${undoAdvice}`)
+  }
+  requireColumns(cells, [headings.name])
 
-function describeUnknownName(name: string): string {
-  return /[?\uFFFD]/.test(name)
-    ? 'The name lost letters when the file was saved. Restore it, and save the file as "CSV UTF-8".'
-    : 'The report has no such learner. A learner who submitted nothing has no row, so delete this one.'
+  const findLearner = indexLearners(learners, manifest)
+  const identify = (row: CsvRow): ClassLearner => requireLearner({ path, row, columns: cells }, findLearner)
+  const findRow = (row: CsvRow): GradebookRow => readGradebookRow(report, identify(row))
+  const upgraded = upgradeGradebook({ ...first, cells }, others, {
+    manifest,
+    rowCount: learners.length,
+    findRow,
+    reject: (row, index, advice) => reject({ path, row }, index, advice),
+  })
+  const [{ cells: columns } = first, ...rows] = upgraded ?? [{ ...first, cells }, ...others]
+  requireColumns(columns, Object.values(headings))
+  const sheetRows = matchStamps(
+    { ...report, path, columns, isUpgraded: upgraded !== undefined },
+    rows,
+    identify,
+  )
+  const tasks = manifest.tasks.filter(({ task }) => sheetRows.some(({ stamp }) => stamp.grades.has(task)))
+  requireColumns(columns, tasks.map(getTaskHeading))
+  const order = columns.filter((column) => column !== '' && column !== headings.stamp)
+  typed.columns = order.join() === listColumns(tasks).join() ? [] : order
+  return sheetRows
 }
 
-/** Finds the only learner whose name a spreadsheet may have saved as `cell`: as a number, or in a legacy encoding. */
-function findRespelled(learners: ClassLearner[], cell: string): ClassLearner | undefined {
-  const respell = (name: string): string =>
-    /^\d+$/.test(name) ? String(Number(name)) : name.replace(/[^ -~]+|\?+/g, '?')
-  const [learner, ...others] = learners.filter(({ name }) => respell(name) === respell(cell))
-  return others.length === 0 ? learner : undefined
+const garbledAdvice =
+  'The file isn\'t UTF-8, so some letters are lost. Restore them, and save it as "CSV UTF-8".'
+
+function requireLearner(
+  at: Pick<SheetRow, 'path' | 'row' | 'columns'>,
+  findLearner: LearnerFinder,
+): ClassLearner {
+  const name = getCell(at, headings.name)
+  const advice = /[?\uFFFD]/.test(name)
+    ? garbledAdvice
+    : 'That name matches no single learner. Restore it. If you added the row, delete it: only learners who submitted have one.'
+  return findLearner(name, getCell(at, headings.id)) ?? reject(at, at.columns.indexOf(headings.name), advice)
 }
 
-/** A spreadsheet may turn "007" into 7, or lose the letters that its encoding lacks. We may have dropped an assignment's name. */
-function mayBeSameName({ name, entries }: ClassLearner, cell: string): boolean {
-  const getLetters = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
-  const names = [name, ...entries.map((entry) => entry.name)]
-  return names.some((own) => /[^ -~]|^[^a-z]*$/i.test(own) || getLetters(cell).endsWith(getLetters(own)))
+/** A row's name and its stamp each say whose row it is. They disagree after a sort of only some columns. */
+function matchStamps(sheet: Sheet, rows: CsvRow[], identify: (row: CsvRow) => ClassLearner): SheetRow[] {
+  const { learners, columns, path } = sheet
+  const nameColumn = columns.indexOf(headings.name)
+  const byKey = new Map(learners.flatMap((learner) => learner.ids.map((id) => [getRowKey(id), learner])))
+  const seen = new Set<string>()
+  const sheetRows = rows.map((row) => {
+    const at = { ...sheet, row }
+    const learner = identify(row)
+    const stamp = parseStamp(getCell(at, headings.stamp))
+    const owner = stamp && byKey.get(stamp.key)
+    if (!stamp || !owner)
+      reject(at, columns.indexOf(headings.stamp), `That column must stay as we wrote it. ${undoAdvice}`)
+    if (owner !== learner)
+      reject(
+        at,
+        nameColumn,
+        `The row's "${headings.stamp}" is that of ${owner.name}. Restore the name, and sort only whole rows.`,
+      )
+    if (seen.has(stamp.key)) reject(at, nameColumn, 'An earlier row has the same learner.')
+    seen.add(stamp.key)
+    return { ...at, learner, stamp }
+  })
+  const missing = learners.filter(({ ids }) => !ids.some((id) => seen.has(getRowKey(id))))
+  const hasLostRows =
+    rows.length === 0
+      ? sheet.manifest.isFinished
+      : sheetRows.some(({ stamp }) => stamp.rowCount > rows.length)
+  if (hasLostRows && missing.length > 0)
+    reject(
+      { path, row: { number: (rows.at(-1)?.number ?? 1) + 1, cells: [] } },
+      nameColumn,
+      `The rows end there, without ${formatList(
+        missing.map(({ name }) => name),
+        20,
+      )}. ${undoAdvice} To withhold a grade, clear its cell.`,
+    )
+  return sheetRows
 }
 
 function readGrades(sheetRow: SheetRow): void {
   const { manifest, columns, row, stamp } = sheetRow
-  const written = (stamp ?? recomputeStamp(sheetRow)).grades
   const values: string[] = []
   for (const task of manifest.tasks) {
     const index = columns.indexOf(getTaskHeading(task))
@@ -122,70 +166,82 @@ function readGrades(sheetRow: SheetRow): void {
     const value = parseGrade(row.cells[index] ?? '')
     if (value === undefined)
       reject(sheetRow, index, 'Expected points with up to two decimals, EX for excused work, or nothing.')
-    values.push(value)
-    const before = written.get(task.task) ?? { value: '', isTyped: false }
-    applyGrade(sheetRow, { index, task: task.task, value, before })
+    if (stamp.grades.has(task.task)) values.push(value)
+    applyGrade(sheetRow, index, task, value)
   }
-  if (stamp || manifest.isFinished) checkTotal(sheetRow, values, written)
+  // The total may be that of the grades as we wrote them. After an edit, it may also be the new one, or cleared.
+  const written = [...stamp.grades.values()].map(({ value }) => value)
+  const totals = [written, ...(written.join() === values.join() ? [] : [values, ['']])].map(formatTotal)
+  const total = parseGrade(getCell(sheetRow, headings.total))
+  if (!totals.some((allowed) => allowed === total))
+    reject(
+      sheetRow,
+      columns.indexOf(headings.total),
+      `That column is the sum of the tasks, and we wrote "${totals[0]}". Restore that, and type the grade in a task's column.`,
+    )
 }
 
-/** `before` is what we wrote in the cell, and `value` is what it has now. */
-type GradeCell = { index: number; task: string; value: string; before: { value: string; isTyped: boolean } }
+const formatTotal = (grades: string[]): string =>
+  grades.every((grade) => /\d/.test(grade)) ? String(Number(sum(grades.map(Number)).toFixed(2))) : ''
 
-function applyGrade(sheetRow: SheetRow, { index, task, value, before }: GradeCell): void {
-  const { folder, manifest, typed, learner, stamp } = sheetRow
-  const current = typed.find(learner, 'grade', task)
-  const isOverruled = current && !current.isFromShard && getRowKey(current.learner) === stamp?.key
+function applyGrade(
+  sheetRow: SheetRow,
+  index: number,
+  { task, points = defaultPoints }: ClassTask,
+  value: string,
+): void {
+  const { folder, typed, learner, stamp } = sheetRow
+  const before = stamp.grades.get(task) ?? { value: '', outOf: points, isTyped: false }
+  const saved = typed.find(learner, 'grade', task)
+  const current = saved?.isCleared ? undefined : saved
+  const isOverruled = current && !current.isFromShard && getRowKey(current.learner) === stamp.key
   const mayBeOutdated = value === before.value || (value === '' && !before.isTyped)
   if (mayBeOutdated && isOverruled && current.value !== value)
     reject(
       sheetRow,
       index,
       `You changed that cell to "${current.value}" after this copy was opened, so the two disagree. ` +
-        'Delete the row, run the command again, and type any correction into the new file.',
+        'Type that again, run the command, and make any correction in the new file.',
     )
   // A typed grade that the report lacks came with a gradebook from another folder.
-  if (value === before.value && (!before.isTyped || current)) return
-  if (stamp === undefined && !manifest.isFinished) {
-    if (value === '') return
-    reject(
-      sheetRow,
-      index,
-      "The last run didn't finish, so that may be your grade or an outdated one. Move the file away, and type your grades into the new one.",
-    )
-  }
-  if (value === '' && before.isTyped && before.value !== '') typed.delete(learner, 'grade', task)
+  if (value === before.value && (!before.isTyped || current || saved?.isFromShard)) return
+  if (value === '' && before.isTyped && before.value !== '') typed.clear(learner, 'grade', task)
   else if (value !== current?.value) {
     const attempts = learner.entries.flatMap(({ id }) => folder.listAttempts(id))
-    typed.set(learner, { kind: 'grade', column: task, value, attempts })
+    typed.set(learner, { kind: 'grade', column: task, value, outOf: before.outOf, attempts })
   }
 }
 
-/** The total may be the sum of the row's grades, as they are or as we wrote them. */
-function checkTotal(sheetRow: SheetRow, values: string[], written: RowStamp['grades']): void {
-  const totalColumn = sheetRow.columns.indexOf(headings.total)
-  const total = parseGrade(sheetRow.row.cells[totalColumn] ?? '')
-  const sums = [values, [...written.values()].map(({ value }) => value)].map((all) =>
-    sum(all.map((value) => Number(value) || 0)).toFixed(2),
-  )
-  if (total !== '' && !sums.includes(Number(total).toFixed(2)))
-    reject(
-      sheetRow,
-      totalColumn,
-      "That column is the sum of the tasks. Clear the cell, and type the grade in a task's column.",
-    )
-}
-
-/** Without a stamp, what we wrote is what the saved attempts give. */
-function recomputeStamp({ folder, manifest, typed, learner }: SheetRow): RowStamp {
-  const stamp = stampRow(readGradebookRow({ folder, manifest, typed }, learner), manifest.tasks)
-  for (const [task, grade] of manifest.hasAbsentZeros ? stamp.grades : [])
-    if (!grade.isTyped && !learner.entries.some(({ tasks }) => tasks.includes(task))) grade.value = '0'
-  return stamp
+/** Only the teacher knows whether a typed 1 is still 1 point when a pass earns 100. */
+function checkPoints(
+  { manifest, typed, learners }: Report,
+  path: string,
+  rows: SheetRow[],
+  nextTasks: ClassTask[],
+): void {
+  for (const task of manifest.tasks) {
+    const { points = defaultPoints } = task
+    const next = nextTasks.find((other) => other.task === task.task)?.points ?? points
+    const grades = learners.flatMap((learner) => {
+      const { value, outOf = points, isCleared } = typed.find(learner, 'grade', task.task) ?? {}
+      if (isCleared || outOf === next || !(Number(value) > 0)) return []
+      const at = rows.find((row) => row.learner === learner)
+      const index = at?.columns.indexOf(getTaskHeading(task)) ?? -1
+      return `${value} of ${outOf} for ${learner.name}${at && index >= 0 ? ` in cell ${nameCell(at.row, index)}` : ''}`
+    })
+    if (grades.length > 0)
+      throw new UserError(
+        'typed-for-other-points',
+        sanitize(
+          `Can't use the grades in ${path} with ${next} points for task ${task.task}, because you typed ${formatList(grades, 20)}. ` +
+            `That file is unchanged. Clear those grades, run the command again, and then type them out of ${next}.`,
+        ),
+      )
+  }
 }
 
 export function readGradebookRow(
-  { folder, manifest, typed }: Pick<Sheet, 'folder' | 'manifest' | 'typed'>,
+  { folder, manifest, typed }: Omit<Report, 'learners'>,
   learner: ClassLearner,
 ): GradebookRow {
   const history = folder.readHistory(learner, manifest)
@@ -210,43 +266,57 @@ function readTexts(sheetRow: SheetRow): void {
     headings.stamp,
     ...manifest.tasks.map(getTaskHeading),
   ])
-  for (let index = 0; index < Math.max(columns.length, row.cells.length); index++) {
-    const column = columns[index] ?? ''
-    const value = row.cells[index] ?? ''
-    // A copy from before the row had any text didn't clear that text.
-    if (
-      others.has(column) ||
-      (stamp?.hasTexts === false && (value === '' || isOurText(learner, column, value)))
-    )
-      continue
-    if (value === '' || isOurText(learner, column, value)) typed.delete(learner, 'text', column)
-    else if (isGarbled(column + value))
-      reject(
-        sheetRow,
-        index,
-        'The file isn\'t UTF-8, so some letters are unreadable. Save it as "CSV UTF-8".',
-      )
-    else if (column === '') reject(sheetRow, index, 'Give its column a heading.')
-    else if (value !== typed.find(learner, 'text', column)?.value)
-      typed.set(learner, { kind: 'text', column, value, attempts: [] })
-  }
+  for (const { kind, column } of typed.list(learner))
+    if (kind === 'text' && (others.has(column) || (hadText(stamp, column) && !columns.includes(column))))
+      typed.clear(learner, kind, column)
+  for (let index = 0; index < Math.max(columns.length, row.cells.length); index++)
+    if (!others.has(columns[index] ?? '')) applyText(sheetRow, index)
 }
 
-function isOurText({ entries, account }: ClassLearner, column: string, value: string): boolean {
-  if (column === headings.late) return lateTasksPattern.test(value)
-  const ids = [account, ...entries.map((entry) => entry.account)].flatMap((known) => known?.id ?? [])
-  // Excel rounds a long ID, as in 1.23457E+13.
-  return column === headings.id && ids.some((id) => Number(id) === Number(value) || /\dE\+\d/.test(value))
+/** A copy from before the row had a text didn't clear that text. */
+const hadText = ({ textKeys }: RowStamp, column: string): boolean =>
+  textKeys.some((key) => key.startsWith(getTextKey(column)))
+
+function applyText(sheetRow: SheetRow, index: number): void {
+  const { typed, learners, columns, row, learner, stamp } = sheetRow
+  const column = columns[index] ?? ''
+  const value = row.cells[index] ?? ''
+  const isId = column === headings.id
+  const saved = typed.find(learner, 'text', column)
+  if (saved && !saved.isCleared && (isId ? isSameId(saved.value, value) : saved.value === value)) return
+  if (saved?.isFromShard && stamp.textKeys.includes(getTextKey(column, value))) return
+  const late = formatLateTasks([...stamp.grades].flatMap(([task, { isLate }]) => (isLate ? task : [])))
+  const written = new Map([
+    [headings.id, learner.account?.id],
+    [headings.late, late],
+  ]).get(column)
+  if (value === '' || value === written || (isId && hasId(learner, value))) {
+    if (hadText(stamp, column)) typed.clear(learner, 'text', column)
+    else if (value === '' && written)
+      reject(sheetRow, index, `We wrote "${written}" there. Restore that, or type other text.`)
+    return
+  }
+  if (isGarbled(value)) reject(sheetRow, index, garbledAdvice)
+  if (column === '') reject(sheetRow, index, 'Give its column a heading.')
+  if (isId && learner.account && learners.some((other) => hasId(other, value)))
+    reject(sheetRow, index, "That is another learner's ID. Restore it, and sort only whole rows.")
+  typed.set(learner, { kind: 'text', column, value, attempts: [] })
+}
+
+const getCell = ({ row, columns }: Pick<SheetRow, 'row' | 'columns'>, heading: string): string =>
+  row.cells[columns.indexOf(heading)] ?? ''
+
+function nameCell(row: CsvRow, index: number): string {
+  const getLetters = (column: number): string =>
+    (column < 26 ? '' : getLetters(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26))
+  return `${getLetters(index)}${row.number}`
 }
 
 function reject({ path, row }: Pick<SheetRow, 'path' | 'row'>, index: number, advice: string): never {
-  const getLetters = (column: number): string =>
-    (column < 26 ? '' : getLetters(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26))
-  const cell = `${getLetters(index)}${row.number}`
   throw new UserError(
     'unclear-edit',
     sanitize(
-      `Can't understand "${row.cells[index] ?? ''}" in cell ${cell} of ${path}, so that file is unchanged. ${advice}`,
+      `Can't understand "${row.cells[index] ?? ''}" in cell ${nameCell(row, index)} of ${path}, so that file is unchanged. ${advice}`,
     ),
   )
 }

@@ -171,16 +171,16 @@ export class ReportFolder {
     const path = join(this.path, typedCellsFile)
     if (!existsSync(path)) return new TypedCells([])
     const saved = typedCellsSchema.safeParse(this.#load(typedCellsFile)?.data).data
-    if (saved) return new TypedCells(saved.cells)
+    if (saved) return new TypedCells(saved.cells, saved.columns)
     throw new UserError(
       'damaged-typed-grades',
       `${path} is damaged. Delete it, and run the command again to read your typed grades from ${gradebookFile}.`,
     )
   }
 
-  saveTypedCells({ all: cells }: TypedCells): void {
-    if (cells.length === 0 && !existsSync(join(this.path, typedCellsFile))) return
-    this.write(typedCellsFile, JSON.stringify({ format: reportFormat, cells }))
+  saveTypedCells({ all: cells, columns }: TypedCells): void {
+    if (cells.length + columns.length === 0 && !existsSync(join(this.path, typedCellsFile))) return
+    this.write(typedCellsFile, JSON.stringify({ format: reportFormat, cells, columns }))
   }
 
   /** Returns undefined unless the file holds JSON. Throws a UserError if it's too large, or its format is newer than ours. */

@@ -3,7 +3,7 @@ import { UserError } from '../../../common/user-error.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { ClassLearner } from '../intake/learners.ts'
 import type { ClassManifest, ClassRecord, ClassTask } from '../records/records.ts'
-import { getRowKey, type RowStamp } from './columns.ts'
+import { getRowKey, getTextKey, type RowStamp } from './columns.ts'
 import { type Standing, toStanding } from './overview.ts'
 import { classifyStanding } from './totals.ts'
 import type { TypedCell, TypedCells } from './typed-cells.ts'
@@ -78,15 +78,17 @@ export function buildGradebookRow(
 }
 
 export function stampRow(
-  { learner, points, typedGrades, typedTexts }: GradebookRow,
+  { learner, points, lateTasks, typedGrades, typedTexts }: GradebookRow,
   tasks: ClassTask[],
+  rowCount: number,
 ): RowStamp {
   const grades: RowStamp['grades'] = new Map()
-  for (const [index, { task }] of tasks.entries()) {
+  for (const [index, { task, points: outOf = defaultPoints }] of tasks.entries()) {
     const value = typedGrades.get(task)?.value ?? String(points[index] ?? '')
-    grades.set(task, { value, isTyped: typedGrades.has(task) })
+    grades.set(task, { value, outOf, isTyped: typedGrades.has(task), isLate: lateTasks.includes(task) })
   }
-  return { key: getRowKey(learner.ids[0] ?? ''), grades, hasTexts: typedTexts.size > 0 }
+  const textKeys = [...typedTexts].map(([heading, text]) => getTextKey(heading, text)).sort()
+  return { key: getRowKey(learner.ids[0] ?? ''), rowCount, grades, textKeys }
 }
 
 /** Returns undefined if the submission has no grade. */

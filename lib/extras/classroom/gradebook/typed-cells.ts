@@ -10,15 +10,23 @@ const typedCellSchema = z.object({
   kind: z.enum(['grade', 'text']),
   /** A grade is a number, "EX" for excused work, or empty. */
   value: z.string(),
+  /** The task's points for a pass when the grade was typed. If absent, they are the report's. */
+  outOf: z.number().optional(),
   /** The learner's attempt files when we first read the cell. Any other attempt is a later one. */
   attempts: z.array(z.string()),
   /** Orders the cells by when we read them. */
   revision: z.int(),
   /** Set if the cell was typed into a shard's gradebook, which can then still change it. */
   isFromShard: z.literal(true).optional(),
+  /** Set once the teacher has cleared `value`. The cell is kept so that a merge doesn't bring the value back. */
+  isCleared: z.literal(true).optional(),
 })
 
-export const typedCellsSchema = z.object({ format: z.literal(reportFormat), cells: z.array(typedCellSchema) })
+export const typedCellsSchema = z.object({
+  format: z.literal(reportFormat),
+  cells: z.array(typedCellSchema),
+  columns: z.array(z.string()).optional(),
+})
 
 /** What a teacher typed into one cell of the gradebook. */
 export type TypedCell = z.infer<typeof typedCellSchema>
@@ -27,8 +35,11 @@ export type TypedCell = z.infer<typeof typedCellSchema>
 export class TypedCells {
   readonly #byLearner = new Map<string, TypedCell[]>()
   #lastRevision = 0
+  /** The gradebook's headings, if the teacher has added or moved any. */
+  columns: string[]
 
-  constructor(cells: TypedCell[]) {
+  constructor(cells: TypedCell[], columns: string[] = []) {
+    this.columns = columns
     for (const cell of cells) this.#add(cell)
   }
 
@@ -36,25 +47,30 @@ export class TypedCells {
     return [...this.#byLearner.values()].flat().sort(compareRevisions)
   }
 
-  /** Oldest first. */
-  list({ ids }: ClassLearner): TypedCell[] {
-    return ids.flatMap((id) => this.#byLearner.get(id) ?? []).sort(compareRevisions)
+  /** The cells that count, oldest first. */
+  list(learner: ClassLearner): TypedCell[] {
+    return this.#listAll(learner).filter(({ isCleared }) => !isCleared)
   }
 
+  /** The result may be a cleared cell. */
   find(learner: ClassLearner, kind: TypedCell['kind'], column: string): TypedCell | undefined {
-    return this.list(learner).findLast((cell) => cell.kind === kind && cell.column === column)
+    const cells = this.#listAll(learner).filter((cell) => cell.kind === kind && cell.column === column)
+    return cells.findLast(({ isCleared }) => !isCleared) ?? cells.at(-1)
   }
 
-  set(learner: ClassLearner, cell: Omit<TypedCell, 'learner' | 'revision'>): void {
-    this.delete(learner, cell.kind, cell.column)
-    this.#add({ ...cell, learner: learner.ids[0] ?? '', revision: this.#lastRevision + 1 })
+  set({ ids }: ClassLearner, cell: Omit<TypedCell, 'learner' | 'revision'>): void {
+    const isOther = ({ kind, column }: TypedCell): boolean => kind !== cell.kind || column !== cell.column
+    for (const id of ids) this.#byLearner.set(id, this.#byLearner.get(id)?.filter(isOther) ?? [])
+    this.#add({ ...cell, learner: ids[0] ?? '', revision: this.#lastRevision + 1 })
   }
 
-  delete({ ids }: ClassLearner, kind: TypedCell['kind'], column: string): void {
-    for (const id of ids) {
-      const others = this.#byLearner.get(id)?.filter((cell) => cell.kind !== kind || cell.column !== column)
-      if (others) this.#byLearner.set(id, others)
-    }
+  clear(learner: ClassLearner, kind: TypedCell['kind'], column: string): void {
+    const cell = this.find(learner, kind, column)
+    if (cell && !cell.isCleared) this.set(learner, { ...cell, isFromShard: undefined, isCleared: true })
+  }
+
+  #listAll({ ids }: ClassLearner): TypedCell[] {
+    return ids.flatMap((id) => this.#byLearner.get(id) ?? []).sort(compareRevisions)
   }
 
   #add(cell: TypedCell): void {

@@ -2,7 +2,14 @@ import papaparse from 'papaparse'
 import { withDefaultLauncher } from '../../../course/launcher.ts'
 import { sanitize, truncate } from '../../../render/format/text.ts'
 import { buildJunitSuite, type JunitSuite } from '../../../render/reporters/junit.ts'
-import { formatLateTasks, formatStamp, getTaskHeading, headings } from '../gradebook/columns.ts'
+import {
+  arrangeColumns,
+  formatLateTasks,
+  formatStamp,
+  getTaskHeading,
+  headings,
+  listColumns,
+} from '../gradebook/columns.ts'
 import { type GradebookRow, stampRow } from '../gradebook/gradebook.ts'
 import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts'
 import { type SkippedFile, skipReasonText } from '../records/skipped.ts'
@@ -62,20 +69,20 @@ export function renderAttemptsRows(
   return rows.length === 0 ? '' : renderCsv(rows)
 }
 
-/** One row for each learner. The teacher's own columns come after the grades. */
-export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]): string {
-  const { name, id, section, total, late, stamp } = headings
+/** One row for each learner. The stamp is last in any `order`, so that a sort that omits the last columns is noticed. */
+export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[], order: string[]): string {
+  const { name, id, total, late, stamp } = headings
   const own = gradebook.flatMap(({ typedTexts }) => [...typedTexts.keys()])
-  const columns = [...new Set([name, id, section, ...tasks.map(getTaskHeading), total, late, ...own, stamp])]
+  const columns = [...arrangeColumns(listColumns(tasks, own), order), stamp]
   const rows = gradebook.map((row) => {
-    const rowStamp = stampRow(row, tasks)
+    const rowStamp = stampRow(row, tasks, gradebook.length)
     const cells = new Map([
       [name, row.learner.name],
       [id, row.learner.account?.id],
-      ...tasks.map((task) => [getTaskHeading(task), rowStamp.grades.get(task.task)?.value] as const),
       [total, row.total?.toString()],
       [late, formatLateTasks(row.lateTasks)],
       ...row.typedTexts,
+      ...tasks.map((task) => [getTaskHeading(task), rowStamp.grades.get(task.task)?.value] as const),
       [stamp, formatStamp(rowStamp)],
     ])
     return columns.map((column) => cells.get(column) ?? '')

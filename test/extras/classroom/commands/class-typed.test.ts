@@ -4,6 +4,7 @@ import papaparse from 'papaparse'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createTempDir } from '../../../cli/workbench.ts'
+import { readTree } from '../../../support/read-tree.ts'
 import { failing, passing, readCsv } from './class-fixtures.ts'
 
 const echo = '0.1 Echo What You Are Sent'
@@ -23,6 +24,10 @@ beforeAll(() => runWorkbench(`class week1 ${options} --report out`, { cwd: templ
 function openClass(source = template, report = 'out') {
   const cwd = createTempDir()
   cpSync(source, cwd, { recursive: true })
+  return openReport(cwd, report)
+}
+
+function openReport(cwd: string, report: string) {
   const file = join(cwd, report, 'gradebook.csv')
   const read = () => readCsv(file)
   return {
@@ -31,6 +36,11 @@ function openClass(source = template, report = 'out') {
     read,
     grades: () => read().map((row) => row[echo]),
     run: (folder = 'week1') => runWorkbench(`class ${folder} ${options} --report ${report}`, { cwd }),
+    /** Saves the file with other cells. The first row has the headings. */
+    change(edit: (table: string[][]) => string[][]) {
+      const { data } = papaparse.parse<string[]>(readFileSync(file, 'utf8').trim())
+      writeFileSync(file, papaparse.unparse(edit(data)))
+    },
     /** `edits` are by the row's index. */
     type(edits: Record<number, Record<string, string>>, rows = read()) {
       const edited = rows.map((row, index) => ({ ...row, ...edits[index] }))
@@ -95,16 +105,46 @@ describe('a typed grade', () => {
     await run()
     type({ 0: { [echo]: '3' } }, open)
     expect(await run()).toMatchObject({ code: 2, stderr: expect.stringContaining('"0" in cell D4') })
-    type({ 0: { [echo]: '3' } }, open.slice(0, 2))
+    type({ 0: { [echo]: '3' }, 2: { [echo]: '5' } }, open)
     await run()
     expect(grades()).toEqual(['3', '', '5'])
   })
 
-  it('is found in a row that lost its last column and its accent', async () => {
-    const { file, grades, run } = openClass()
-    writeFileSync(file, `Student,${echo}\nzoë,4\n`, 'latin1')
-    await run()
-    expect(grades()).toEqual(['10', '', '4'])
+  it('stops a change of --points until the teacher has typed it again', async () => {
+    const { cwd, grades, read, type } = openClass()
+    const reweigh = () => runWorkbench('class week1 --task 0.1 --points 0.1=100 --report out', { cwd })
+    const stale = read()
+    type({ 0: { [echo]: '0' }, 1: { [echo]: '10' }, 2: { [echo]: 'EX' } })
+    const before = readTree(cwd)
+    expect(collapseWhitespace((await reweigh()).stderr)).toContain('you typed 10 of 10 for bob in cell D3.')
+    expect(readTree(cwd)).toEqual(before)
+    type({ 1: { [echo]: '' } })
+    await reweigh()
+    const current = read()
+    type({ 0: { [echo]: '0' }, 1: { [echo]: '9' }, 2: { [echo]: 'EX' } }, stale)
+    expect(collapseWhitespace((await reweigh()).stderr)).toContain('you typed 9 of 10 for bob in cell D3.')
+    type({ 1: { [echo]: '90' } }, current)
+    expect((await reweigh()).code).toBe(0)
+    expect(grades()).toEqual(['0', '90', 'EX'])
+  })
+
+  it.for(['out', 'shard'])("stays cleared in %s after it came from a shard's gradebook", async (report) => {
+    const { cwd, grades, read, type } = openClass()
+    const shard = openReport(cwd, 'shard')
+    const merge = () => runWorkbench('class merge shard --report out', { cwd })
+    const gradeShard = () => runWorkbench(`class week1 ${options} --shard 1/1 --report shard`, { cwd })
+    await gradeShard()
+    shard.type({ 2: { [echo]: '5', Note: 'oral exam' } })
+    await gradeShard()
+    await merge()
+    expect(read()[2]).toMatchObject({ [echo]: '5', Note: 'oral exam' })
+    const clear = report === 'out' ? type : shard.type
+    clear({ 2: { [echo]: '', Note: '' } })
+    for (const _ of [1, 2]) {
+      expect((await merge()).stderr).not.toContain('you typed')
+      expect(grades()).toEqual(['10', '', '0'])
+      expect(read()[2]?.Note).toBe('')
+    }
   })
 
   it("keeps the teacher's IDs and comments too", async () => {
@@ -150,6 +190,10 @@ it.for([
   ['D3', { [echo]: '1,000' }],
   ['D3', { [echo]: '-1' }],
   ['E3', { 'Final Points': '8' }],
+  ['E3', { 'Final Points': '0' }],
+  ['G3', { 'Workbench Record of Final Points': '' }],
+  ['H1', { 'final points': '8' }],
+  ['A3', { Student: 'Bob' }],
   ['A3', { Student: 'ada' }],
   ['A3', { Student: 'Robert' }],
   ['H3', { Comment: 'tr\uFFFDs bien' }],
@@ -160,6 +204,80 @@ it.for([
   const before = readFileSync(file, 'utf8')
   expect(await run('late')).toMatchObject({ code: 2, stderr: expect.stringContaining(`in cell ${cell} of`) })
   expect(readFileSync(file, 'utf8')).toBe(before)
+})
+
+type Table = string[][]
+const rename = (from: string, to: string) => (table: Table) =>
+  table.map((row) => row.map((cell) => (cell === from ? to : cell)))
+const dropColumn = (index: number) => (table: Table) => table.map((row) => row.toSpliced(index, 1))
+
+it.for<[string, string, (table: Table) => Table]>([
+  ['D1', "a task's heading is renamed", rename(echo, 'Homework 1')],
+  ['B1', 'ID is renamed', rename('ID', 'Number')],
+  ['D1', "a task's column is deleted", dropColumn(3)],
+  ['E1', 'the total is deleted', dropColumn(4)],
+  ['G1', 'the last column is deleted', dropColumn(6)],
+  ['A4', 'a row is deleted', (table) => table.toSpliced(2, 1)],
+  ['A2', 'every row is deleted', (table) => table.slice(0, 1)],
+])('keeps the file, and names cell %s, after %s', async ([cell, , edit]) => {
+  const { cwd, change, run } = openClass()
+  change(edit)
+  const before = readTree(cwd)
+  const { code, stderr } = await run('late')
+  expect([code, collapseWhitespace(stderr)]).toEqual([2, expect.stringContaining(`in cell ${cell} of`)])
+  expect(readTree(cwd)).toEqual(before)
+})
+
+describe("the teacher's own column", () => {
+  it.for(['Late', 'Late tasks', 'Late Tasks', 'Points', 'constructor'])(
+    'may be named %s',
+    async (heading) => {
+      const { read, run, type } = openClass()
+      type({ 0: { [heading]: 'yes' }, 1: { [heading]: '2' }, 2: { [heading]: 'no' } })
+      for (const folder of ['week1', 'late']) await run(folder)
+      expect(read().map((row) => row[heading])).toEqual(['yes', '2', 'no'])
+    },
+  )
+
+  it('keeps its place even if it is empty, and can be renamed and deleted', async () => {
+    const { change, read, run, type } = openClass()
+    const readHeadings = () => Object.keys(read()[0] ?? {}).slice(0, 4)
+    change((table) => table.map((row, index) => row.toSpliced(1, 0, index === 0 ? 'Oral' : '')))
+    await run()
+    expect(readHeadings()).toEqual(['Student', 'Oral', 'ID', 'Section'])
+    type({ 1: { Oral: 'good' } })
+    await run()
+    change(rename('Oral', 'Viva'))
+    await run()
+    expect(Object.entries(read()[1] ?? {}).filter(([, text]) => text === 'good')).toEqual([['Viva', 'good']])
+    change(dropColumn(1))
+    await run()
+    expect(Object.keys(read()[0] ?? {})).toHaveLength(7)
+  })
+})
+
+it('keeps text in the column of late work, even if we could have written it', async () => {
+  const { read, run, type } = openClass()
+  type({ 0: { 'Late Work in Final Points': 'task 0.1' } })
+  await run()
+  expect(read()[0]?.['Late Work in Final Points']).toBe('task 0.1')
+})
+
+it('reads names that lost their zeros, and still notices a sort without the last column', async () => {
+  const cwd = createTempDir({ 'week1/0101/0.1.ts': passing, 'week1/0102/0.1.ts': failing })
+  const { change, grades, run, type } = openReport(cwd, 'out')
+  await run()
+  type({ 0: { Student: '101' }, 1: { Student: '102', [echo]: '3' } })
+  const sort = ([header = [], a = [], b = []]: Table) => [
+    header,
+    b.with(-1, `${a.at(-1)}`),
+    a.with(-1, `${b.at(-1)}`),
+  ]
+  change(sort)
+  expect(await run()).toMatchObject({ code: 2, stderr: expect.stringContaining('"102" in cell A2') })
+  change(sort)
+  await run()
+  expect(grades()).toEqual(['10', '3'])
 })
 
 it("has only the columns that Canvas's importer takes, after a byte order mark for Excel", () => {

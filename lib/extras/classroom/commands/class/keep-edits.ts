@@ -11,7 +11,7 @@ import { renderGradebookCsv } from '../../text/class-files.ts'
 export function keepEdits(folder: ReportFolder, next: ClassManifest): void {
   const manifest = folder.readManifest()
   if (manifest === undefined) return
-  const { typed, isStamped } = readEdits(folder, manifest)
+  const { typed, isUpgraded } = readEdits(folder, manifest, next.tasks)
   const retired = listRetiredIds(manifest, next)
   const learners = listLearners(manifest)
   for (const learner of learners)
@@ -28,14 +28,14 @@ export function keepEdits(folder: ReportFolder, next: ClassManifest): void {
   const remaining = learners.filter(({ name, ids }) =>
     ids.every((id) => !retired.has(id) && nextNames.get(id) === name),
   )
-  if (isStamped && remaining.length === learners.length) return
+  if (!isUpgraded && remaining.length === learners.length) return
   const rows = remaining.map((learner) => readGradebookRow({ folder, manifest, typed }, learner))
-  folder.write(gradebookFile, renderGradebookCsv(manifest.tasks, rows))
+  folder.write(gradebookFile, renderGradebookCsv(manifest.tasks, rows, typed.columns))
 }
 
-export function readShardEdits(shard: ReportFolder): TypedCell[] {
+export function readShardEdits(shard: ReportFolder, next: ClassManifest): TypedCell[] {
   const manifest = shard.readManifest()
-  return manifest?.shard ? readEdits(shard, manifest).typed.all : []
+  return manifest?.shard ? readEdits(shard, manifest, next.tasks).typed.all : []
 }
 
 /** A cell that a shard and the merged report disagree on. The merged report's value counts. */
@@ -55,10 +55,14 @@ export function addShardEdits(
   for (const cell of cells) {
     const learner = learners.get(cell.learner)
     const current = learner && typed.find(learner, cell.kind, cell.column)
-    if (learner === undefined || current?.value === cell.value) continue
+    if (learner === undefined || (current?.value === cell.value && current.isCleared === cell.isCleared))
+      continue
     if (current === undefined || current.isFromShard) typed.set(learner, { ...cell, isFromShard: true })
-    else
-      conflicts.push({ learner: learner.name, column: cell.column, kept: current.value, ignored: cell.value })
+    else if (!cell.isCleared && current.value !== cell.value) {
+      const kept = current.isCleared ? '' : current.value
+      if (kept !== cell.value)
+        conflicts.push({ learner: learner.name, column: cell.column, kept, ignored: cell.value })
+    }
   }
   folder.saveTypedCells(typed)
   return conflicts

@@ -9,6 +9,7 @@ import { requireTask } from '../../../../course/track/resolve-task.ts'
 import { formatPath, pluralize, sanitize } from '../../../../render/format/text.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
 import { parsePoints } from '../../gradebook/gradebook.ts'
+import type { TypedCell } from '../../gradebook/typed-cells.ts'
 import { checkCsvSize } from '../../intake/csv.ts'
 import { listPhantoms } from '../../intake/export-names.ts'
 import { listLookalikes } from '../../intake/lookalikes.ts'
@@ -45,8 +46,11 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   for (const { path } of shards) checkCsvSize(join(path, gradebookFile))
   const sheets = worksheets.map((file) => readWorksheet(resolve(cwd, file)))
   const report = await openReport(context, reportName)
-  const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, keepEdits)
-  const shardEdits = shards.flatMap(readShardEdits)
+  let shardEdits: TypedCell[] = []
+  const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, (next) => {
+    shardEdits = shards.flatMap((shard) => readShardEdits(shard, next))
+    keepEdits(report, next)
+  })
   for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits))
     context.notify(
       sanitize(

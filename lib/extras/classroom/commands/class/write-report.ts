@@ -52,7 +52,10 @@ export async function writeClassReport(
   folder.write('index.html', renderClassPage(overview))
   for (const page of listResultsPages(overview.learners))
     folder.write(page.file, renderResultsPage(overview.tasks, page.learners))
-  const gradebookCsv = folder.startFile(gradebookFile, renderGradebookCsv(manifest.tasks, gradebook))
+  const gradebookCsv = folder.startFile(
+    gradebookFile,
+    renderGradebookCsv(manifest.tasks, gradebook, typed.columns),
+  )
   if (readGradebook() !== before) return writeClassReport(folder, manifest, signal, notify)
   gradebookCsv.commit()
   folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
