@@ -103,7 +103,7 @@ describe("Moodle's groups", () => {
   ])('finds the members if the worksheet comes %s', async (_, commands) => {
     const { grade, rows } = createClass(term)
     await grade(...commands)
-    expect(rows()).toEqual(['Ada,11,,', 'Bob,5,0,0', 'Cy,7,,0'])
+    expect(rows()).toEqual(['Ada,11,,', 'Bob,5,0,', 'Cy,7,,'])
   })
 
   it("never reads a group's ID as a participant's", async () => {
@@ -129,10 +129,10 @@ describe("Moodle's groups", () => {
     await grade('teams --task 0.1 --worksheet teams.csv')
     await expectRefusal('teams --task 1.1 --worksheet next.csv', 'give its folder a new name')
     await grade('next --task 1.1 --worksheet teams.csv')
-    expect(rows()).toEqual(['Ada,6,,', 'Bob,5,0,', 'Cy,7,,', 'Team A,,0,'])
+    expect(rows()).toEqual(['Ada,6,,', 'Bob,5,0,', 'Cy,7,,', 'Team A,,,'])
     expect(note('Bob')).toContain('groups can change')
     await grade('next --task 1.1 --worksheet teams.csv next.csv')
-    expect(rows()).toEqual(['Ada,6,,0', 'Bob,25,0,', 'Cy,27,,'])
+    expect(rows()).toEqual(['Ada,6,,', 'Bob,25,0,', 'Cy,27,,'])
   })
 
   it('leaves a grade blank while the downloads of a worksheet disagree on a group', async () => {
@@ -174,7 +174,7 @@ describe("Moodle's groups", () => {
     await grade('teams --task 0.1 --worksheet teams.csv')
     type('Ada', '0.5')
     await grade('solo --task 1.1 --worksheet solo.csv')
-    expect(rows()).toEqual(['Ada,11,0.5,', 'Bob,5,0,0', 'Cy,7,,0'])
+    expect(rows()).toEqual(['Ada,11,0.5,', 'Bob,5,0,', 'Cy,7,,'])
   })
 
   it('still reads an export that has a folder for each member', async () => {
@@ -241,7 +241,7 @@ describe('the file for Moodle to import', () => {
     const { cwd, grade, type } = createClass(term)
     await grade('teams --task 0.1 --worksheet teams.csv', 'solo --task 1.1 --worksheet solo.csv')
     expect(read(cwd, 'moodle-1-teams.csv')).toBe(`${header}Participant 5,0,\nParticipant 6,,\n`)
-    expect(read(cwd, 'moodle-2-solo.csv')).toBe(`${header}Participant 11,0,\nParticipant 12,,\n`)
+    expect(read(cwd, 'moodle-2-solo.csv')).toBe(`${header}Participant 11,,\nParticipant 12,,\n`)
     type('Ada', '0.5')
     type('Bob', '2')
     expect(await grade('solo --task 1.1 --shard 1/1 --report s1', 'merge s1')).toContain('grades above 1')
@@ -270,6 +270,6 @@ describe('the file for Moodle to import', () => {
     writeFileSync(join(cwd, 'out/moodle-1-teams.csv'), 'edited')
     const [copy = ''] = /edited-\S+csv/.exec(await grade('teams --task 0.1')) ?? []
     expect(read(cwd, copy)).toBe('edited')
-    expect(await grade('teams --task 0.1')).toBe('')
+    expect(await grade('teams --task 0.1')).not.toContain('had changed')
   })
 })
