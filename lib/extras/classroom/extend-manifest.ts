@@ -2,6 +2,7 @@ import { compareNaturally, groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
 import { checkIdentities } from './intake/learners.ts'
 import { addWorksheets, checkMoodleIds } from './intake/moodle.ts'
+import { joinMaps } from './records/maps.ts'
 import type { ClassManifest, ClassTask } from './records/records.ts'
 import { formatShard } from './records/shard.ts'
 
@@ -26,6 +27,7 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
     })),
     emails: { ...previous?.emails, ...run.emails },
     assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
+    maps: joinMaps([...(previous?.maps ?? []), ...(run.maps ?? [])]),
     attempts: previous?.attempts ?? {},
     hasAbsentZeros: undefined,
   }

@@ -13,6 +13,7 @@ import { readBounded, submissionLimits } from './isolation/files.ts'
 import { copySubmission } from './isolation/private-copy.ts'
 import type { PlannedLearner } from './plan-class.ts'
 import { type AttemptFiles, identifyFiles, isGradeOf, recallLoadedFiles } from './records/attempt-files.ts'
+import { getMappedFiles } from './records/maps.ts'
 import type { ClassAttempt, ClassManifest, ClassTask } from './records/records.ts'
 import { type SkippedFile, shortenPath } from './records/skipped.ts'
 import type { ReportFolder } from './report-folder.ts'
@@ -74,7 +75,7 @@ export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Pro
 }
 
 async function gradeAndSave(
-  { id, source, isLate }: PlannedLearner,
+  { id, source, isLate, maps }: PlannedLearner,
   submission: ClassSubmission,
   job: ClassJob,
 ): Promise<Result[]> {
@@ -90,6 +91,7 @@ async function gradeAndSave(
   else results.push({ outcome: { kind: submission.kind, why: submission.why } })
   // Ctrl-C kills the workers, which must not count against the learner.
   job.signal.throwIfAborted()
+  const mappedFiles = getMappedFiles(maps, { learner: id, task, source })
   const attempts = results.map((result) => {
     const {
       inputs,
@@ -99,7 +101,14 @@ async function gradeAndSave(
       loadedFiles,
       contentHashes,
     } = result
-    const files = { filesHash, submissionHash, loadedFiles, contentHashes, intake: submission.intake }
+    const files = {
+      filesHash,
+      submissionHash,
+      loadedFiles,
+      contentHashes,
+      mappedFiles,
+      intake: submission.intake,
+    }
     return { learner: id, task, title, source, ...run, isLate, ...files, inputs, outcome }
   })
   // A later attempt supersedes one that has no grade, so the best is saved last.

@@ -124,7 +124,7 @@ function checkComplete(shards: FinishedShard[], { of }: FinishedShard['shard']):
     )
 }
 
-/** The latest run's seeds and points override the report's, which override those of the shards' earlier runs. */
+/** The latest run's seeds, points and maps override the report's, which override those of the shards' earlier runs. */
 function joinManifests(
   shards: FinishedShard[],
   first: FinishedShard,
@@ -133,8 +133,14 @@ function joinManifests(
 ): ClassManifest {
   const manifests = shards.map(({ manifest }) => manifest)
   const leastIsolated = manifests.find(({ isolation }) => isolation === 'processes') ?? first.manifest
+  const { source, tasks } = first.shard
+  const maps = first.manifest.maps ?? []
+  const latestMaps = maps.filter(
+    (map) => map.source === source && tasks.some(({ task }) => task === map.task),
+  )
   return {
     ...leastIsolated,
+    maps: [...maps, ...(report?.maps ?? []), ...latestMaps],
     shard: undefined,
     isFinished: false,
     tasks: joinTasks([...manifests, report, first.shard].flatMap((run) => run?.tasks ?? [])),

@@ -12,11 +12,11 @@ import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
 import type { NamingChoice } from './intake/export-names.ts'
 import { LearnerOpener } from './intake/learner-files.ts'
 import { checkNewNames, listNewcomers } from './intake/learners.ts'
-import type { MappingRow } from './intake/mapping.ts'
+import { describeMaps, type MappingRow } from './intake/mapping.ts'
 import { type FolderLayout, type Roster, readRoster } from './intake/roster.ts'
 import { findSubmittedTasks, type Intake, selectSubmissions } from './intake/submissions.ts'
 import { isWithin } from './isolation/files.ts'
-import { type ClassManifest, type ClassTask, reportFormat } from './records/records.ts'
+import { type ClassManifest, type ClassMap, type ClassTask, reportFormat } from './records/records.ts'
 import { isInShard, type Shard } from './records/shard.ts'
 import { type ReportFolder, transientPrefix } from './report-folder.ts'
 
@@ -30,7 +30,8 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'isolation' | 'worksh
   track: Track
   /** Defaults to the tasks that files are named after. */
   tasks: Task[] | undefined
-  mapping: MappingRow[]
+  /** Undefined without `--map`, which leaves an earlier run's map in force. */
+  mapping: MappingRow[] | undefined
   /** The teacher's `--seed`. */
   seed: number | undefined
   /** For new tasks, if the report has no private seed. */
@@ -46,6 +47,8 @@ export type PlannedLearner = {
   id: string
   source: string
   isLate: boolean
+  /** This run's maps, if it has `--map`. */
+  maps: ClassMap[]
   taskCount: number
   open(): Promise<Intake>
 }
@@ -59,7 +62,7 @@ export async function planClass(
   if (shard !== undefined) checkShardOptions(options)
   const previous = report.readManifest()
   const roster = readRoster(folder, report.path, options.layout, previous?.entries, options.naming)
-  const mapping = respellLearners(options.mapping, roster)
+  const mapping = respellLearners(options.mapping ?? [], roster)
   addMappedLearners(roster, mapping)
   const opener = new LearnerOpener(roster, mapping, folder, tempFolder)
   if (roster.learners.length === 0)
@@ -74,7 +77,8 @@ export async function planClass(
   if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
   const learners = roster.learners.filter(({ id }) => shard === undefined || isInShard(shard, id))
   const settings = chooseSettings(tasks, previous?.tasks ?? [], options)
-  const manifest = extendManifest(previous, describeRun(roster, learners, settings, options))
+  const maps = options.mapping ? describeMaps(mapping, roster, tasks, folder) : []
+  const manifest = extendManifest(previous, { ...describeRun(roster, learners, settings, options), maps })
   if (options.naming !== 'plain') {
     const { entries } = describeRun(roster, roster.learners, settings, options)
     checkNewNames({ ...manifest, entries }, previous?.entries ?? [])
@@ -90,6 +94,7 @@ export async function planClass(
       id: learner.id,
       source: basename(folder),
       isLate: learner.uploads.some(({ isLate }) => isLate),
+      maps,
       taskCount: tasks.length,
       open: async () =>
         selectSubmissions(await opener.open(learner), tasks, track, { acceptsAnyName, reportTasks }),
@@ -153,7 +158,7 @@ function describeRun(
   settings: ClassTask[],
   options: ClassOptions,
 ): ClassManifest {
-  const { folder, version, isolation, shard, cpuSeconds, mapping, worksheets } = options
+  const { folder, version, isolation, shard, cpuSeconds, mapping = [], worksheets } = options
   const source = basename(folder)
   const numbers = settings.map(({ task }) => task)
   // Only one shard lists the files that belong to no learner.

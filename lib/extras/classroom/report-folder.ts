@@ -11,6 +11,7 @@ import { TypedCells, typedCellsSchema } from './gradebook/typed-cells.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
 import { checkFileSize, readBounded } from './isolation/files.ts'
 import { getAttemptName, hasSameContents } from './records/attempt-files.ts'
+import { isWithdrawn } from './records/maps.ts'
 import {
   type AttemptFile,
   attemptFileName,
@@ -123,14 +124,16 @@ export class ReportFolder {
   }
 
   readHistory({ entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
-    const history: AttemptHistory = { attempts: [], damagedTasks: [] }
+    const history: AttemptHistory = { attempts: [], withdrawn: [], damagedTasks: [] }
     for (const id of new Set(entries.map((entry) => entry.id)))
       for (const name of this.listAttempts(id, manifest)) {
         const attempt = this.readAttempt(id, name)
         if (!attempt) history.damagedTasks.push(name.slice(0, name.indexOf('_')))
         // In another folder, a group may have the same ID, or other members.
         else if (entries.some((entry) => entry.id === id && entry.source === attempt.source))
-          history.attempts.push(withholdZero(attempt))
+          history[isWithdrawn(attempt, manifest.maps ?? []) ? 'withdrawn' : 'attempts'].push(
+            withholdZero(attempt),
+          )
       }
     return history
   }
@@ -156,6 +159,8 @@ export class ReportFolder {
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
     const json = JSON.stringify({
       ...kept,
+      // An attempt that needed no map must outlive a row that names the same program.
+      mappedFiles: saved && saved.mappedFiles === undefined ? undefined : attempt.mappedFiles,
       intake: attempt.intake,
       isLate: kept.isLate && !wasOnTime,
       revision: Math.max(0, ...revisions),

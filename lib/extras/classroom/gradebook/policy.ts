@@ -6,8 +6,8 @@ import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts
 import { toStanding } from './overview.ts'
 import { classifyStanding, countStars } from './totals.ts'
 
-/** A learner's saved attempts. `damagedTasks` have an attempt that is missing or was edited. */
-export type AttemptHistory = { attempts: ClassAttempt[]; damagedTasks: string[] }
+/** A learner's saved attempts. The `withdrawn` ones never count. `damagedTasks` have one that is missing or was edited. */
+export type AttemptHistory = { attempts: ClassAttempt[]; withdrawn: ClassAttempt[]; damagedTasks: string[] }
 
 /** The grading policy: a learner's best attempt counts. Returns that attempt, or a record that says why there is none. */
 export function selectResult(
@@ -31,8 +31,9 @@ export function selectResult(
     candidates.push(
       describeGap('broke', `A saved result is missing or was edited. Grade task ${task} again.`),
     )
+  const finished = [...attempts, ...history.withdrawn.filter((attempt) => attempt.task === task)]
   for (const { id, source, tasks, doubt } of entries)
-    if (tasks.includes(task) && !attempts.some((other) => other.learner === id && other.source === source))
+    if (tasks.includes(task) && !finished.some((other) => other.learner === id && other.source === source))
       candidates.push(
         doubt
           ? describeGap('refused', doubt)

@@ -1,6 +1,6 @@
 import { mkdtempSync, realpathSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { attempt } from 'es-toolkit/util'
 import { groupBy } from '../../../common/collections.ts'
 import type { Task } from '../../../course/track/task.ts'
@@ -8,7 +8,7 @@ import { withDiskErrors } from '../../../course/workspace/disk-error.ts'
 import { isWithin, listPrefixes } from '../isolation/files.ts'
 import type { SkippedFile } from '../records/skipped.ts'
 import { Inventory, type NamedFile, type SubmittedFile } from './inventory.ts'
-import type { MappingRow } from './mapping.ts'
+import { type MappingRow, normalizeMappedPath } from './mapping.ts'
 import { type Roster, type RosterEntry, unpackUploads } from './roster.ts'
 
 export type LearnerFiles = {
@@ -31,10 +31,7 @@ export class LearnerOpener {
   readonly #rowsByPrefix: Map<string, MappingRow[]>
 
   constructor({ learners }: Roster, mapping: MappingRow[], folder: string, tempFolder: string) {
-    const rows = mapping.map((row) => ({
-      ...row,
-      file: relative(folder, resolve(folder, row.file)).replaceAll('\\', '/'),
-    }))
+    const rows = mapping.map((row) => ({ ...row, file: normalizeMappedPath(folder, row.file) }))
     const prefixed = rows.flatMap((row) => listPrefixes(row.file).map((prefix) => ({ ...row, prefix })))
     this.#folder = folder
     this.#tempFolder = tempFolder

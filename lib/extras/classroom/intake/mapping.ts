@@ -1,7 +1,11 @@
+import { basename, relative, resolve } from 'node:path'
+import { groupBy } from '../../../common/collections.ts'
 import { UserError } from '../../../common/user-error.ts'
 import type { Task } from '../../../course/track/task.ts'
+import type { ClassMap } from '../records/records.ts'
 import { type CsvRow, readCsv } from './csv.ts'
 import { formatFileName } from './export-names.ts'
+import type { Roster } from './roster.ts'
 
 /** A row of the `--map` file. `file` is relative to the class folder. */
 export type MappingRow = { learner: string; task: Task; file: string }
@@ -36,6 +40,31 @@ export function readMapping(file: string, requireTask: (name: string) => Task): 
     }
   })
 }
+
+/** What the report saves of a run's `--map`, so that a later one can withdraw the attempts of a wrong row. */
+export function describeMaps(
+  mapping: MappingRow[],
+  { learners }: Roster,
+  tasks: Task[],
+  folder: string,
+): ClassMap[] {
+  const owners = new Map(learners.flatMap(({ id, uploads }) => uploads.map(({ path }) => [path, id])))
+  return tasks.map((task) => {
+    const byLearner = groupBy(
+      mapping.filter((row) => row.task === task),
+      ({ learner }) => learner,
+    )
+    const rows = learners.flatMap(({ id, name, uploads }) => {
+      const files = byLearner.get(name)?.map((row) => normalizeMappedPath(folder, row.file))
+      if (files === undefined) return uploads.length === 0 ? { learner: id, file: '' } : []
+      return files.sort().map((file) => ({ learner: id, file, owner: owners.get(file.replace(/\/.*/, '')) }))
+    })
+    return { source: basename(folder), task: task.number, rows }
+  })
+}
+
+export const normalizeMappedPath = (folder: string, file: string): string =>
+  relative(folder, resolve(folder, file)).replaceAll('\\', '/')
 
 /** Cells are encoded like file names, so they're safe to print. Throws a UserError if the file is missing. */
 export function readPrintableRows(file: string): CsvRow[] {

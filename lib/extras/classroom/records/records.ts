@@ -56,6 +56,8 @@ const attemptSchema = z.object({
   isolation: isolationSchema,
   /** The submitted files that were used, relative to the class folder. */
   inputs: z.array(z.string()).optional(),
+  /** Set if only `--map` caused this attempt. See `getMappedFiles`. */
+  mappedFiles: z.string().optional(),
   intake: z
     .object({
       /** Says why a failure may not be the learner's real result. See `withholdZero`. */
@@ -125,6 +127,14 @@ const taskSchema = z.object({
   points: z.number().min(0).optional(),
 })
 
+/** The latest `--map` for one task in one class folder. `learner` and `owner`, who uploaded the file, are `id`s. */
+const mapSchema = z.object({
+  source: z.string(),
+  task: taskNumberSchema,
+  /** A learner who is only in the map has a row with an empty `file` for each task that the map gives them no file for. */
+  rows: z.array(z.object({ learner: z.string(), file: z.string(), owner: z.string().optional() })),
+})
+
 const shardSchema = z.object({
   part: z.int().min(1),
   of: z.int().min(1).max(9999),
@@ -139,7 +149,7 @@ const shardSchema = z.object({
 
 /**
  * Describes a report folder.
- * `tasks`, `entries`, `emails`, `worksheets` and `attempts` include earlier runs, and the other fields describe the latest.
+ * `tasks`, `entries`, `emails`, `worksheets`, `maps` and `attempts` include earlier runs, and the other fields describe the latest.
  */
 export const manifestSchema = z.object({
   format: z.literal(reportFormat),
@@ -152,6 +162,7 @@ export const manifestSchema = z.object({
   /** The email address for each Moodle `id`, from `--worksheet`. */
   emails: z.record(z.string(), z.string()),
   worksheets: z.array(worksheetSchema).optional(),
+  maps: z.array(mapSchema).optional(),
   /** The Classroom assignments that any run named with `--assignment`. */
   assignments: z.array(z.string()).optional(),
   /** The files to report as skipped, unless a record lists them as an input. `learner` is an `id`. */
@@ -174,5 +185,6 @@ export type ClassOutcome = ClassRecord['outcome']
 export type ClassEntry = z.infer<typeof entrySchema>
 export type Participant = z.infer<typeof participantSchema>
 export type Worksheet = z.infer<typeof worksheetSchema>
+export type ClassMap = z.infer<typeof mapSchema>
 export type ClassTask = z.infer<typeof taskSchema>
 export type ClassManifest = z.infer<typeof manifestSchema>

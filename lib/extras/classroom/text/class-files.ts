@@ -4,7 +4,8 @@ import { sanitize, truncate } from '../../../render/format/text.ts'
 import { buildJunitSuite, type JunitSuite } from '../../../render/reporters/junit.ts'
 import { formatLateTasks, formatStamp, getTaskHeading, headings } from '../gradebook/columns.ts'
 import { type GradebookRow, stampRow } from '../gradebook/gradebook.ts'
-import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts'
+import type { AttemptHistory } from '../gradebook/policy.ts'
+import type { ClassRecord, ClassTask } from '../records/records.ts'
 import { type SkippedFile, skipReasonText } from '../records/skipped.ts'
 import { describeMatch } from './class-wording.ts'
 
@@ -43,12 +44,13 @@ export const attemptsCsvHeader = `${byteOrderMark}learner,task,folder,seed,late,
 /** One row for each of a learner's attempts. `results` are the ones that count. */
 export function renderAttemptsRows(
   learner: string,
-  attempts: ClassAttempt[],
+  { attempts, withdrawn }: AttemptHistory,
   results: ClassRecord[],
 ): string {
-  const rows = attempts.map((attempt) => {
+  const rows = [...attempts, ...withdrawn].map((attempt) => {
     const { task, source, seed, isLate, outcome } = attempt
     const verdict = outcome.kind === 'graded' ? outcome.report.verdict : outcome.kind
+    const counts = results.includes(attempt) ? 'yes' : 'no'
     return [
       learner,
       task,
@@ -56,7 +58,7 @@ export function renderAttemptsRows(
       String(seed),
       isLate ? 'yes' : '',
       verdict,
-      results.includes(attempt) ? 'yes' : 'no',
+      withdrawn.includes(attempt) ? 'withdrawn' : counts,
     ]
   })
   return rows.length === 0 ? '' : renderCsv(rows)

@@ -1,6 +1,9 @@
-import { expect, it } from 'vitest'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
-import { failing, gradeEcho, passing } from './class-fixtures.ts'
+import { failing, gradeEcho, passing, readCsv, readGrades } from './class-fixtures.ts'
 
 it('matches a mapped name whose accents and spaces are encoded differently', async () => {
   const name = 'Zoe\u0308 Ray'
@@ -11,4 +14,69 @@ it('matches a mapped name whose accents and spaces are encoded differently', asy
   })
   const { rows } = await gradeEcho(cwd, '--map', 'map.csv')
   expect(rows).toMatchObject([{ verdict: 'passed' }])
+})
+
+describe('a corrected row', () => {
+  const files = { 'in/ada/main.ts': passing, 'in/bob/0.1.ts': failing, 'fixed.ts': passing }
+
+  function gradeWithMap(cwd: string, rows: string) {
+    writeFileSync(join(cwd, 'map.csv'), rows)
+    return gradeEcho(cwd, '--map', 'map.csv')
+  }
+
+  it.each([
+    ['another learner', 'ada,0.1,ada/main.ts'],
+    ['another file', 'bob,0.1,bob/0.1.ts'],
+    ['nothing', 'learner,task,file'],
+  ])('that now names %s withdraws its attempt, until it is restored', async (_, correction) => {
+    const cwd = createTempDir(files)
+    const wrong = 'bob,0.1,ada/main.ts'
+    expect((await gradeWithMap(cwd, wrong)).verdicts.bob).toBe('passed')
+    const { verdicts, stderr } = await gradeWithMap(cwd, correction)
+    expect(verdicts).toEqual({ ada: 'passed', bob: 'violated' })
+    expect(stderr).toContain('bob (0.1)')
+    expect(readCsv(cwd, 'out/attempts.csv').filter(({ counts }) => counts === 'withdrawn')).toMatchObject([
+      { learner: 'bob', verdict: 'passed' },
+    ])
+    expect((await gradeWithMap(cwd, wrong)).verdicts.bob).toBe('passed')
+  })
+
+  it('leaves no grade for a learner whom only that row named', async () => {
+    const cwd = createTempDir(files)
+    await gradeWithMap(cwd, 'cy,0.1,ada/main.ts')
+    expect(await gradeWithMap(cwd, 'ada,0.1,ada/main.ts')).toMatchObject({
+      code: 0,
+      verdicts: { cy: 'absent' },
+    })
+  })
+
+  it("isn't inferred from a run without --map, or from another folder's map", async () => {
+    const cwd = createTempDir({ ...files, 'late/cy/x.ts': failing, 'late.csv': 'cy,0.1,cy/x.ts' })
+    await gradeWithMap(cwd, 'bob,0.1,../fixed.ts')
+    await runWorkbench('class late --task 0.1 --map late.csv --report out', { cwd })
+    expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'passed', bob: 'passed', cy: 'violated' })
+  })
+
+  it('leaves a pass that needed no map', async () => {
+    const cwd = createTempDir(files)
+    await gradeEcho(cwd)
+    await gradeWithMap(cwd, 'ada,0.1,ada/main.ts')
+    expect((await gradeWithMap(cwd, 'ada,0.1,bob/0.1.ts')).verdicts.ada).toBe('passed')
+  })
+
+  it('withdraws an attempt that was already merged', async () => {
+    const cwd = createTempDir(files)
+    for (const [learner, verdict] of [
+      ['bob', 'passed'],
+      ['ada', 'violated'],
+    ]) {
+      writeFileSync(join(cwd, 'map.csv'), `${learner},0.1,ada/main.ts`)
+      for (const part of [1, 2])
+        await runWorkbench(`class in --task 0.1 --seed 7 --map map.csv --shard ${part}/2 --report s${part}`, {
+          cwd,
+        })
+      await runWorkbench('class merge s1 s2 --report out', { cwd })
+      expect(readGrades(cwd).verdicts).toEqual({ ada: 'passed', bob: verdict })
+    }
+  })
 })

@@ -41,7 +41,7 @@ export async function gradeIntoReport(
   const { manifest, learners, roster, newcomers } = await planClass({
     folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.flatMap((name) => requireTasks(track, name, cwd)),
-    mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
+    mapping: map === undefined ? undefined : readMapping(resolve(cwd, map), findTask),
     worksheets: worksheets.map((file) => readWorksheet(resolve(cwd, file))),
     assignments: options.assignments,
     naming: options.naming,

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import { formatList } from '../../../../common/format.ts'
 import { readIfExists } from '../../../../course/workspace/disk-error.ts'
 import { JunitStream } from '../../../../render/reporters/junit.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
@@ -45,7 +46,13 @@ export async function writeClassReport(
   // The teacher may have saved the gradebook while the class was being graded.
   const { typed } = readEdits(folder, manifest)
   folder.saveTypedCells(typed)
-  const { summaries, gradebook, typedGrades } = await writeLearners(folder, learners, manifest, typed, signal)
+  const { summaries, gradebook, typedGrades, withdrawn } = await writeLearners(
+    folder,
+    learners,
+    manifest,
+    typed,
+    signal,
+  )
   const names = new Map(learners.flatMap(({ name, entries }) => entries.map(({ id }) => [id, name])))
   const files = manifest.files.map((file) => ({ ...file, learner: file.learner && names.get(file.learner) }))
   const overview = summarizeClass(summaries, { ...manifest, files }, typedGrades)
@@ -55,6 +62,10 @@ export async function writeClassReport(
   const gradebookCsv = folder.startFile(gradebookFile, renderGradebookCsv(manifest.tasks, gradebook))
   if (readGradebook() !== before) return writeClassReport(folder, manifest, signal, notify)
   gradebookCsv.commit()
+  if (withdrawn.size > 0)
+    notify(
+      `An attempt no longer counts, because its row of --map changed: ${formatList([...withdrawn], 50)}.`,
+    )
   folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
   for (const [task, file] of listCanvasFiles(manifest))
     folder.write(file, renderCanvasCsv(task, manifest.tasks, gradebook))
@@ -73,6 +84,7 @@ async function writeLearners(
   const typedGrades: TypedGrade[] = []
   const gradebook: GradebookRow[] = []
   const summaries: RecordSummary[] = []
+  const withdrawn = new Set<string>()
   const junit = new JunitStream()
   const junitFile = folder.startFile('junit.xml', junit.renderHeader())
   const gradesFile = folder.startFile('grades.csv', gradesCsvHeader)
@@ -84,7 +96,8 @@ async function writeLearners(
     const history = folder.readHistory(learner, manifest)
     const results = manifest.tasks.map((task) => selectResult(learner, task, history))
     const records = results.map((result) => ({ ...result, learner: learner.name }))
-    attemptsFile.append(renderAttemptsRows(learner.name, history.attempts, results))
+    attemptsFile.append(renderAttemptsRows(learner.name, history, results))
+    for (const { task } of history.withdrawn) withdrawn.add(`${learner.name} (${task})`)
     const row = buildGradebookRow(learner, manifest.tasks, records, typed)
     gradebook.push(row)
     const grades = listTypedGrades(row, manifest.tasks, history.attempts)
@@ -99,5 +112,5 @@ async function writeLearners(
   junitFile.commit()
   gradesFile.commit()
   attemptsFile.commit()
-  return { summaries, gradebook, typedGrades }
+  return { summaries, gradebook, typedGrades, withdrawn }
 }
