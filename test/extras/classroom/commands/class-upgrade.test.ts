@@ -58,7 +58,9 @@ describe.each(['1.0.0', '3.2.2', '3.2.3'])('a report from %s', (release) => {
     const cwd = copyRelease(release, { 'week2/hw1-ada/1.2.ts': passing })
     const report = join(cwd, 'report')
     await runClass(cwd, 'week2 --task 1.2 --report report')
-    expect(readTable(report, 'gradebook.csv')).toMatchObject(readTable(original, 'gradebook.csv'))
+    const [ada, bob] = readTable(original, 'gradebook.csv')
+    // Bob is absent from the new week, so he has no total.
+    expect(readTable(report, 'gradebook.csv')).toMatchObject([ada, { ...bob, 'Final Points': '' }])
     for (const table of ['grades.csv', 'attempts.csv'])
       expect(readTable(report, table).filter(({ task }) => task !== '1.2')).toEqual(
         readTable(original, table),
@@ -93,6 +95,53 @@ describe.each(['1.0.0', '3.2.2', '3.2.3'])('a report from %s', (release) => {
     expect(readAttempts('all')).toMatchObject(before)
     expect(readTable(cwd, 'all/gradebook.csv').map((row) => row['Final Points'])).toEqual(['10', '0'])
     expectSections(join(cwd, 'all'), join(cwd, 'shard'), 2)
+  })
+})
+
+/*
+ * In week1, Ada passes and Bob fails. A wrong row of the map gives Ada's file to Di. Only Cy is in week2, without a
+ * program. Before the last command was repeated, Bob got a typed 7.5 and a comment.
+ *
+ *   class week1 --task 0.1 --seed 7 --points 0.1=10 --map map.csv --report report
+ *   class week2 --task 1.1 --report report
+ */
+describe('a report from 4.0.0', () => {
+  const week3 = { 'week3/ada/.keep': '' }
+  const readGradebook = (cwd: string) =>
+    readTable(cwd, 'report/gradebook.csv').map((row) => Object.values(row).join())
+  function removeStamps(cwd: string, edit = (text: string) => text) {
+    const file = join(cwd, 'report/gradebook.csv')
+    writeFileSync(file, edit(readText(file).replace(/,[^,\n]*$/gm, '')))
+  }
+  const upgraded = ['ada,,,10,,0,,', 'bob,,,7.5,,,,Good start', 'cy,,,,0,,,', 'di,,,10,,,,']
+
+  it.each(['with', 'without'])(
+    "takes a new week %s its stamps, keeps every grade, and drops an absent learner's 0",
+    async (stamps) => {
+      const cwd = copyRelease('4.0.0', week3)
+      if (stamps === 'without') removeStamps(cwd)
+      await runClass(cwd, 'week3 --task 1.2 --report report')
+      expect(readGradebook(cwd)).toEqual(upgraded)
+      expect(readCsv(cwd, 'report/canvas-0.1.csv').map(({ Student }) => Student)).toEqual([
+        'ada',
+        'bob',
+        'di',
+      ])
+    },
+  )
+
+  it('keeps a 0 that is typed for an absent learner after the upgrade, even without a stamp', async () => {
+    const cwd = copyRelease('4.0.0', week3)
+    await runClass(cwd, 'week3 --task 1.2 --report report')
+    removeStamps(cwd, (text) => text.replace('cy,,,,', 'cy,,,0,'))
+    await runClass(cwd, 'week3 --task 1.2 --report report')
+    expect(readGradebook(cwd)).toEqual(upgraded.with(2, 'cy,,,0,0,,,'))
+  })
+
+  it('withdraws the attempt of a corrected --map row', async () => {
+    const cwd = copyRelease('4.0.0', { 'week1/ada/0.1.ts': passing, 'map.csv': 'ada,0.1,ada/0.1.ts' })
+    await runClass(cwd, 'week1 --task 0.1 --map map.csv --report report')
+    expect(readCsv(cwd, 'report/canvas-0.1.csv').map(({ Student }) => Student)).toEqual(['ada', 'bob'])
   })
 })
 
