@@ -40,9 +40,10 @@ const getRemains = (name: string): string => name.replace(/^0+(?=\d+$)/, '').rep
 export const hasId = ({ account, entries }: ClassLearner, cell: string): boolean =>
   [account, ...entries.map((entry) => entry.account)].some((known) => known && isSameId(known.id, cell))
 
-/** A spreadsheet drops leading zeros, and Excel rounds a long number, as in 1.23457E+13. */
+/** A spreadsheet drops leading zeros or adds decimals, and Excel rounds a long number, as in 1.23457E+13. */
 export function isSameId(id: string, cell: string): boolean {
   const decimals = /^\d[.,]?(\d*)E\+\d+$/.exec(cell)?.[1]?.slice(0, 20)
-  if (decimals === undefined) return cell === id || (cell !== '' && cell === id.replace(/^0+/, ''))
+  if (decimals === undefined)
+    return cell === id || (cell !== '' && cell.replace(/[.,]0+$/, '') === id.replace(/^0+/, ''))
   return Number(Number(id).toExponential(decimals.length)) === Number(cell.replace(',', '.'))
 }

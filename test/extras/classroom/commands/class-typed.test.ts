@@ -280,6 +280,17 @@ it('reads names that lost their zeros, and still notices a sort without the last
   expect(grades()).toEqual(['10', '3'])
 })
 
+it("restores the IDs that a spreadsheet reformatted, but rejects another learner's", async () => {
+  const cwd = createTempDir({ 'week1/ada_123456789012345_9_a.ts': '', 'week1/bob_7_9_a.ts': '' })
+  const { read, run, type } = openReport(cwd, 'out')
+  await run()
+  type({ 0: { ID: '1.23457E+14' }, 1: { ID: '7.00' } })
+  await run()
+  expect(read().map(({ ID }) => ID)).toEqual(['123456789012345', '7'])
+  type({ 0: { ID: '7' } })
+  expect(await run()).toMatchObject({ code: 2, stderr: expect.stringContaining('"7" in cell B2') })
+})
+
 it("has only the columns that Canvas's importer takes, after a byte order mark for Excel", () => {
   const [header = ''] = readFileSync(join(template, 'out/gradebook.csv'), 'utf8').split('\n')
   const [student, id, section, ...others] = header.split(',')
