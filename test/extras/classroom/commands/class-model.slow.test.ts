@@ -1,14 +1,17 @@
-// Runs random sequences of `class` commands, and compares the gradebook with a model that is only a set of submissions.
+// Runs random sequences of `class` commands and of edits to the gradebook. It compares the gradebook and the
+// import files with a model that is only a set of submissions and typed cells.
 // Set CLASS_RUNS=1000 to try more sequences, and TEST_SEED to try others.
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import * as fc from 'fast-check'
 import { zipSync } from 'fflate'
+import papaparse from 'papaparse'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WorkerLauncher, type WorkerResult } from '../../../../lib/extras/classroom/worker-launcher.ts'
 import { run } from '../../../cli/harness/main.ts'
-import { allowMissingBubblewrap, createTempDir } from '../../../cli/workbench.ts'
-import { readCsv } from './class-fixtures.ts'
+import { allowMissingBubblewrap, collapseWhitespace, createTempDir } from '../../../cli/workbench.ts'
+import { anyEdit, findId, type Teacher } from './class-edits.ts'
+import { failing, readCsv } from './class-fixtures.ts'
 import { anyLayout, type Layout, layOut, type Program } from './class-layouts.ts'
 
 const numRuns = Number(process.env.CLASS_RUNS ?? 40)
@@ -24,7 +27,11 @@ type Folder = 'on-time' | 'late'
 type Platform = 'moodle' | 'canvas' | 'classroom' | 'numbered'
 type Export = { folder: Folder; work: [Id, Program, Layout][] }
 
-type Model = {
+type Model = Teacher & {
+  /** The learners who are in an export for task 1.2. */
+  nextWeek: Set<Id>
+  /** Whether the last command that began to write the report finished. */
+  isFinished?: boolean
   /** Submissions that a finished command has put in the report. */
   reported: Submission[]
   /** Submissions that the report may have, because a command was interrupted. */
@@ -48,16 +55,30 @@ const listSubmissions = ({ folder, work }: Export) =>
 const folderNames = { 'on-time': 'hw-submissions', late: 'late' }
 const namingOptions = { moodle: '', classroom: '', canvas: ' --naming canvas', numbered: ' --naming plain' }
 
+/** Moodle gives each learner a new ID in each assignment. */
+const getMoodleId = (id: Id, week: number) => id + (week - 1) * 1000
+
+const getPrefix = (platform: Platform, id: Id, week: number, isLate = false) =>
+  ({
+    moodle: `${names[id]}_${getMoodleId(id, week)}_assignsubmission_file/`,
+    canvas: `${names[id]}${isLate ? '_LATE' : ''}_${id}_9_`,
+    classroom: `hw-user${id}/`,
+    numbered: `lab_1_${id}_`,
+  })[platform]
+
+const renderWorksheet = (week: number) =>
+  [
+    'Identifier,Full name,Email address,Grade,Maximum Grade,Last modified (grade)',
+    ...([101, 202, 303] as const).map(
+      (id) => `Participant ${getMoodleId(id, week)},${names[id]},${id}@x.edu,,100,-`,
+    ),
+  ].join('\n')
+
 function writeExport(model: Model, { cwd, platform }: Real, next: Export): void {
   const folder = join(cwd, folderNames[next.folder])
   rmSync(folder, { recursive: true, force: true })
   for (const [id, program, layout] of next.work) {
-    const prefix = {
-      moodle: `${names[id]}_${id}_assignsubmission_file/`,
-      canvas: `${names[id]}${next.folder === 'late' ? '_LATE' : ''}_${id}_9_`,
-      classroom: `hw-user${id}/`,
-      numbered: `lab_1_${id}_`,
-    }[platform]
+    const prefix = getPrefix(platform, id, 1, next.folder === 'late')
     const files = Object.entries(layOut(program, layout)).map(
       ([path, text]) => [path, Buffer.from(text)] as const,
     )
@@ -94,11 +115,34 @@ async function runClass({ cwd }: Real, args: string, { points, stopAt }: Options
   return true
 }
 
+const getOptions = (platform: Platform, week: number) =>
+  `--seed 7 --jobs 1${namingOptions[platform]}${platform === 'moodle' ? ` --worksheet week${week}.csv` : ''}`
+
 const gradeArgs = (folder: Folder, { tasks, platform }: Real) =>
-  `${folderNames[folder]} --task ${tasks} --seed 7 --jobs 1${namingOptions[platform]}`
+  `${folderNames[folder]} --task ${tasks} ${getOptions(platform, 1)}`
+
+/** Asserts that the command stops, names a cell that matches `cell`, and changes no table. */
+async function expectStop({ cwd }: Real, args: string, cell: string): Promise<void> {
+  const readTables = () =>
+    readdirSync(join(cwd, 'out'))
+      .filter((name) => name.endsWith('.csv'))
+      .map((name) => readFileSync(join(cwd, 'out', name), 'utf8'))
+  const before = readTables()
+  const { code, stderr } = await run(allowMissingBubblewrap(`class ${args}`.split(' ')), cwd, { PATH: '' })
+  expect([code, collapseWhitespace(stderr)]).toEqual([2, expect.stringMatching(`in cell ${cell}\\b`)])
+  expect(readTables()).toEqual(before)
+}
+
+/** A typed number has no meaning under other points. */
+const changesScale = ({ grades, points: current = 1 }: Model, points = current) =>
+  points !== current && [...grades.values()].some((grade) => Number(grade) > 0)
 
 async function grade(model: Model, real: Real, graded: Export, options: Options): Promise<void> {
-  const isFinished = await runClass(real, `${gradeArgs(graded.folder, real)} --report out`, options)
+  const args = `${gradeArgs(graded.folder, real)} --report out`
+  if (changesScale(model, options.points))
+    return expectStop(real, `${args} --points 0.1=${options.points}`, '[A-Z]\\d')
+  const isFinished = await runClass(real, args, options)
+  model.isFinished = isFinished
   model.points = options.points ?? model.points
   model[isFinished ? 'reported' : 'uncertain'].push(...listSubmissions(graded))
   if (isFinished) checkGradebook(model, real)
@@ -108,7 +152,9 @@ async function grade(model: Model, real: Real, graded: Export, options: Options)
  * A pass always counts, and a misplaced correct program has its points or a blank. Otherwise, the cell is blank if the
  * latest program in either folder has no grade.
  */
-function listAllowedCells({ reported, uncertain, points = 1 }: Model, id: Id): string[] {
+function listAllowedCells({ reported, uncertain, grades, points = 1 }: Model, id: Id): string[] {
+  const typed = grades.get(id)
+  if (typed !== undefined) return [typed]
   const own = reported.filter((submission) => submission.id === id)
   if (own.some(({ program }) => program === 'pass')) return [String(points)]
   const maybe = uncertain.filter((submission) => submission.id === id)
@@ -116,6 +162,7 @@ function listAllowedCells({ reported, uncertain, points = 1 }: Model, id: Id): s
     ? [String(points)]
     : []
   if (maybe.length > 0) return ['', '0', ...earned]
+  if (own.length === 0) return ['']
   const work = own.filter(({ program, hasStub }) => program !== 'notes' || !hasStub)
   const toCell = ({ program }: Submission) => (program === 'fail' ? '0' : '')
   if (work.some(({ isUnordered }) => isUnordered)) return [...work.map(toCell), ...earned]
@@ -123,17 +170,64 @@ function listAllowedCells({ reported, uncertain, points = 1 }: Model, id: Id): s
   return [[...latest.values()].includes('') ? '' : '0', ...earned]
 }
 
-function checkGradebook(model: Model, { cwd, platform }: Real): void {
+type Row = Record<string, string>
+const getGrade = (row: Row | undefined, task: string) =>
+  Object.entries(row ?? {}).find(([column]) => column.startsWith(`${task} `))?.[1]
+
+function addUp(row: Row | undefined, tasks: string[]): string {
+  const cells = tasks.map((task) => getGrade(row, task) ?? '')
+  return cells.every((cell) => /\d/.test(cell))
+    ? String(cells.reduce((total, cell) => total + Number(cell), 0))
+    : ''
+}
+
+/** The gradebook's `rows` agree with the model, so every other number must come from the same learner's row. */
+function checkExports({ nextWeek }: Model, { cwd, platform, tasks }: Real, rows: Row[]): void {
+  const weeks = [tasks.split(' '), ...(nextWeek.size > 0 ? [['1.2']] : [])]
+  for (const row of rows) expect(row['Final Points']).toBe(addUp(row, weeks.flat()))
+  if (platform === 'moodle')
+    for (const [index, week] of weeks.entries()) {
+      const file = readCsv(cwd, `out/moodle-${index + 1}-week${index + 1}.csv`)
+      expect(file).toHaveLength(3)
+      for (const { Identifier = '', Grade } of file)
+        expect(Grade).toBe(
+          addUp(
+            rows.find((row) => Identifier.endsWith(String(findId(row)))),
+            week,
+          ),
+        )
+    }
+  else
+    for (const task of weeks.flat()) {
+      const list = (table: Row[]) => table.map((row) => [findId(row), getGrade(row, task)])
+      expect(list(readCsv(cwd, `out/canvas-${task}.csv`))).toEqual(
+        list(rows).filter(([, grade]) => grade !== ''),
+      )
+    }
+}
+
+function checkGradebook(model: Model, real: Real): void {
+  const { cwd, platform } = real
+  model.isFinished = true
   const rows = readCsv(cwd, 'out/gradebook.csv')
-  const ids = rows.map(({ ID, Student }) => Number(ID || Student?.match(/\d{3}/)?.[0]) as Id)
-  expect(ids).toEqual(expect.arrayContaining(model.reported.map(({ id }) => id)))
+  const ids = rows.map((row) => findId(row) as Id)
+  expect(ids).toEqual(expect.arrayContaining([...model.reported.map(({ id }) => id), ...model.nextWeek]))
   expect(new Set(ids).size).toBe(ids.length)
   if (model.uncertain.length === 0) expect(hasBrokenRow(cwd)).toBe(false)
+  const columns = Object.keys(rows[0] ?? {})
+  expect(columns.filter((column) => model.order.includes(column))).toEqual(model.order)
+  for (const column of model.removed) expect(columns).not.toContain(column)
+  checkExports(model, real, rows)
   const all = [...model.reported, ...model.uncertain]
   for (const [index, id] of ids.entries()) {
-    expect(all.map((submission) => submission.id)).toContain(id)
-    const [, cell] = Object.entries(rows[index] ?? {}).find(([column]) => column.startsWith('0.1')) ?? []
-    expect(listAllowedCells(model, id), `learner ${id}`).toContain(cell)
+    const row = rows[index]
+    const isPresent = all.some((submission) => submission.id === id)
+    expect(isPresent || model.nextWeek.has(id)).toBe(true)
+    expect(listAllowedCells(model, id), `learner ${id}`).toContain(getGrade(row, '0.1'))
+    // No program passes the other tasks.
+    expect(isPresent ? ['', '0'] : ['']).toContain(getGrade(row, '1.1') ?? '')
+    expect(getGrade(row, '1.2') ?? '').toBe(model.nextWeek.has(id) ? '0' : '')
+    for (const [column, texts] of model.texts) expect(row?.[column], column).toBe(texts.get(id) ?? '')
     const hasPass = (list: Submission[], folder: Folder) =>
       list.some((other) => other.id === id && other.program === 'pass' && other.folder === folder)
     if (platform !== 'canvas' || all.some((other) => other.id === id && other.program === 'misplaced'))
@@ -188,6 +282,8 @@ const anyOptions = fc.record({
   stopAt: fc.constantFrom(...Array<undefined>(12).fill(undefined), 1, 2, 3, 4, 5),
 })
 
+const noOptions: Options = { points: undefined, stopAt: undefined }
+
 const gradeExport = fc.tuple(anyExport, anyOptions).map(([next, options]) =>
   defineCommand(`grade ${formatExport(next)}`, options, (model, real) => {
     writeExport(model, real, next)
@@ -205,9 +301,49 @@ const gradeAgain = fc.tuple(anyFolder, anyOptions).map(([folder, options]) =>
   ),
 )
 
+/** Grades another task, for which other learners may have submitted. */
+const gradeNextWeek = fc.subarray<Id>([101, 202, 303], { minLength: 1 }).map((ids) =>
+  defineCommand(
+    `next week ${ids}`,
+    noOptions,
+    async (model, real) => {
+      const zip = zipSync({ '1.2.ts': Buffer.from(failing) })
+      for (const id of ids) {
+        const file = join(real.cwd, 'next', `${getPrefix(real.platform, id, 2)}work.zip`)
+        mkdirSync(dirname(file), { recursive: true })
+        writeFileSync(file, zip)
+        model.nextWeek.add(id)
+      }
+      await runClass(real, `next --task 1.2 ${getOptions(real.platform, 2)} --report out`, noOptions)
+      checkGradebook(model, real)
+    },
+    (model) => model.isFinished === true,
+  ),
+)
+
+/** After the next run, an edit counts, is kept as text, or has stopped the run. Then the teacher undoes it. */
+const editGradebook = anyEdit.map((edit) =>
+  defineCommand(
+    `edit: ${edit.label}`,
+    noOptions,
+    async (model, real) => {
+      const file = join(real.cwd, 'out/gradebook.csv')
+      const original = readFileSync(file, 'utf8')
+      const table = papaparse.parse<string[]>(original.trim()).data
+      const stopsAt = edit.apply(table, model)
+      writeFileSync(file, papaparse.unparse(table))
+      const graded = Object.values(model.exports)[0] as Export
+      if (stopsAt === undefined) return grade(model, real, graded, noOptions)
+      await expectStop(real, `${gradeArgs(graded.folder, real)} --report out`, stopsAt)
+      writeFileSync(file, original)
+    },
+    (model) => model.isFinished === true,
+  ),
+)
+
 /** Starts both folders' runs at once. One waits for the other. */
 const gradeBoth = fc.tuple(anyExport, anyExport).map(([first, second]) => {
-  const options = { points: undefined, stopAt: undefined }
+  const options = noOptions
   const both: Export[] = [
     { ...first, folder: 'on-time' },
     { ...second, folder: 'late' },
@@ -242,11 +378,15 @@ const merge = anyOptions.map((options) =>
     'merge',
     options,
     async (model, real) => {
+      const points = options.points ?? model.shardRun?.points ?? model.points ?? model.shardPoints
+      if (changesScale(model, points))
+        return expectStop(real, `merge s1 s2 --report out --points 0.1=${points}`, '[A-Z]\\d')
       const isFinished = await runClass(real, 'merge s1 s2 --report out', options)
       // A merge verifies each learner's attempts before it writes anything.
       const learnerCount = new Set(model.sharded.map(({ id }) => id)).size
       if (!isFinished && (options.stopAt as number) <= learnerCount) return
-      model.points = options.points ?? model.shardRun?.points ?? model.points ?? model.shardPoints
+      model.points = points
+      model.isFinished = isFinished
       const merged = model.sharded.map((one) => ({
         ...one,
         isUnordered: one.folder !== model.shardRun?.folder,
@@ -281,21 +421,44 @@ afterAll(() => {
   vi.restoreAllMocks()
 })
 
-it("counts each learner's best attempt after any sequence of runs", {
+it("exports only each learner's best attempt or typed grade, after any sequence of runs and edits", {
   timeout: timeLimitMs + 30_000,
 }, async () => {
-  const commands = fc.commands([gradeExport, gradeAgain, gradeBoth, gradeShards, merge], {
-    maxCommands: 14,
-    size: 'max',
-  })
+  const commands = fc.commands(
+    [
+      gradeExport,
+      gradeAgain,
+      gradeBoth,
+      gradeShards,
+      merge,
+      gradeNextWeek,
+      editGradebook,
+      editGradebook,
+      editGradebook,
+    ],
+    {
+      maxCommands: 20,
+      size: 'max',
+    },
+  )
   const property = fc.property(
     fc.constantFrom<Platform>('moodle', 'canvas', 'classroom', 'numbered'),
     // With two tasks, a program must be named after its task.
     fc.constantFrom('0.1', '0.1 1.1'),
     commands,
     async (platform, tasks, sequence) => {
-      const model: Model = { reported: [], uncertain: [], sharded: [], exports: {} }
-      const cwd = createTempDir()
+      const model: Model = {
+        reported: [],
+        uncertain: [],
+        sharded: [],
+        exports: {},
+        nextWeek: new Set(),
+        grades: new Map(),
+        texts: new Map(),
+        order: [],
+        removed: new Set(),
+      }
+      const cwd = createTempDir({ 'week1.csv': renderWorksheet(1), 'week2.csv': renderWorksheet(2) })
       await fc.asyncModelRun(() => ({ model, real: { cwd, platform, tasks } }), sequence)
       rmSync(cwd, { recursive: true })
     },
