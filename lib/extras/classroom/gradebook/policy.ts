@@ -15,7 +15,8 @@ export function selectResult(
   { task, title }: ClassTask,
   history: AttemptHistory,
 ): ClassRecord {
-  const attempts = history.attempts.filter((attempt) => attempt.task === task)
+  // A learner who is only in `--map` is absent from the tasks that it gives them no file for.
+  const attempts = history.attempts.filter((attempt) => attempt.task === task && attempt.mappedFiles !== '')
   const describeGap = (kind: 'absent' | 'refused' | 'broke', why: string) => ({
     learner: name,
     task,
@@ -31,7 +32,7 @@ export function selectResult(
     candidates.push(
       describeGap('broke', `A saved result is missing or was edited. Grade task ${task} again.`),
     )
-  const finished = [...attempts, ...history.withdrawn.filter((attempt) => attempt.task === task)]
+  const finished = [...history.attempts, ...history.withdrawn].filter((attempt) => attempt.task === task)
   for (const { id, source, tasks, doubt } of entries)
     if (tasks.includes(task) && !finished.some((other) => other.learner === id && other.source === source))
       candidates.push(

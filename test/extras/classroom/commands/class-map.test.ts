@@ -16,6 +16,12 @@ it('matches a mapped name whose accents and spaces are encoded differently', asy
   expect(rows).toMatchObject([{ verdict: 'passed' }])
 })
 
+it("gives no 0 for another task to a learner who isn't in the export", async () => {
+  const cwd = createTempDir({ 'in/ada/.keep': '', 'mailed.ts': passing, 'map.csv': 'cy,0.1,../mailed.ts' })
+  const { rows } = await gradeEcho(cwd, '1.1', '--map', 'map.csv')
+  expect(rows.map(({ verdict }) => verdict)).toEqual(['missing', 'missing', 'passed', 'absent'])
+})
+
 describe('a corrected row', () => {
   const files = { 'in/ada/main.ts': passing, 'in/bob/0.1.ts': failing, 'fixed.ts': passing }
 
