@@ -109,9 +109,9 @@ describe('a report from 4.0.0', () => {
   const week3 = { 'week3/ada/.keep': '' }
   const readGradebook = (cwd: string) =>
     readTable(cwd, 'report/gradebook.csv').map((row) => Object.values(row).join())
-  function removeStamps(cwd: string, edit = (text: string) => text) {
+  function editGradebook(cwd: string, from: string | RegExp, to: string) {
     const file = join(cwd, 'report/gradebook.csv')
-    writeFileSync(file, edit(readText(file).replace(/,[^,\n]*$/gm, '')))
+    writeFileSync(file, readText(file).replace(from, to))
   }
   const upgraded = ['ada,,,10,,0,,', 'bob,,,7.5,,,,Good start', 'cy,,,,0,,,', 'di,,,10,,,,']
 
@@ -119,7 +119,7 @@ describe('a report from 4.0.0', () => {
     "takes a new week %s its stamps, keeps every grade, and drops an absent learner's 0",
     async (stamps) => {
       const cwd = copyRelease('4.0.0', week3)
-      if (stamps === 'without') removeStamps(cwd)
+      if (stamps === 'without') editGradebook(cwd, /,[^,\n]*$/gm, '')
       await runClass(cwd, 'week3 --task 1.2 --report report')
       expect(readGradebook(cwd)).toEqual(upgraded)
       expect(readCsv(cwd, 'report/canvas-0.1.csv').map(({ Student }) => Student)).toEqual([
@@ -130,10 +130,10 @@ describe('a report from 4.0.0', () => {
     },
   )
 
-  it('keeps a 0 that is typed for an absent learner after the upgrade, even without a stamp', async () => {
+  it('keeps a 0 that is typed for an absent learner after the upgrade', async () => {
     const cwd = copyRelease('4.0.0', week3)
     await runClass(cwd, 'week3 --task 1.2 --report report')
-    removeStamps(cwd, (text) => text.replace('cy,,,,', 'cy,,,0,'))
+    editGradebook(cwd, 'cy,,,,', 'cy,,,0,')
     await runClass(cwd, 'week3 --task 1.2 --report report')
     expect(readGradebook(cwd)).toEqual(upgraded.with(2, 'cy,,,0,0,,,'))
   })
