@@ -11,12 +11,14 @@ import { TypedCells, typedCellsSchema } from './gradebook/typed-cells.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
 import { checkFileSize, readBounded } from './isolation/files.ts'
 import { getAttemptName, hasSameContents } from './records/attempt-files.ts'
+import { isWithdrawn } from './records/maps.ts'
 import {
   type AttemptFile,
   attemptFileName,
   attemptFileSchema,
   type ClassAttempt,
   type ClassManifest,
+  type ClassTask,
   manifestSchema,
   reportFormat,
   type Worksheet,
@@ -122,14 +124,16 @@ export class ReportFolder {
   }
 
   readHistory({ entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
-    const history: AttemptHistory = { attempts: [], damagedTasks: [] }
+    const history: AttemptHistory = { attempts: [], withdrawn: [], damagedTasks: [] }
     for (const id of new Set(entries.map((entry) => entry.id)))
       for (const name of this.listAttempts(id, manifest)) {
         const attempt = this.readAttempt(id, name)
         if (!attempt) history.damagedTasks.push(name.slice(0, name.indexOf('_')))
         // In another folder, a group may have the same ID, or other members.
         else if (entries.some((entry) => entry.id === id && entry.source === attempt.source))
-          history.attempts.push(withholdZero(attempt))
+          history[isWithdrawn(attempt, manifest.maps ?? []) ? 'withdrawn' : 'attempts'].push(
+            withholdZero(attempt),
+          )
       }
     return history
   }
@@ -155,6 +159,8 @@ export class ReportFolder {
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
     const json = JSON.stringify({
       ...kept,
+      // An attempt that needed no map must outlive a row that names the same program.
+      mappedFiles: saved && saved.mappedFiles === undefined ? undefined : attempt.mappedFiles,
       intake: attempt.intake,
       isLate: kept.isLate && !wasOnTime,
       revision: Math.max(0, ...revisions),
@@ -170,16 +176,16 @@ export class ReportFolder {
     const path = join(this.path, typedCellsFile)
     if (!existsSync(path)) return new TypedCells([])
     const saved = typedCellsSchema.safeParse(this.#load(typedCellsFile)?.data).data
-    if (saved) return new TypedCells(saved.cells)
+    if (saved) return new TypedCells(saved.cells, saved.columns)
     throw new UserError(
       'damaged-typed-grades',
       `${path} is damaged. Delete it, and run the command again to read your typed grades from ${gradebookFile}.`,
     )
   }
 
-  saveTypedCells({ all: cells }: TypedCells): void {
-    if (cells.length === 0 && !existsSync(join(this.path, typedCellsFile))) return
-    this.write(typedCellsFile, JSON.stringify({ format: reportFormat, cells }))
+  saveTypedCells({ all: cells, columns }: TypedCells): void {
+    if (cells.length + columns.length === 0 && !existsSync(join(this.path, typedCellsFile))) return
+    this.write(typedCellsFile, JSON.stringify({ format: reportFormat, cells, columns }))
   }
 
   /** Returns undefined unless the file holds JSON. Throws a UserError if it's too large, or its format is newer than ours. */
@@ -272,11 +278,18 @@ export function listMoodleFiles({ worksheets = [], shard }: ClassManifest): Map<
   )
 }
 
+/** Names each task's file for Canvas to import. Any class that isn't from Moodle may keep its grades there. */
+export function listCanvasFiles({ tasks, entries, shard }: ClassManifest): Map<ClassTask, string> {
+  if (shard || entries.every(({ account }) => account?.platform === 'moodle')) return new Map()
+  return new Map(tasks.map((entry) => [entry, `canvas-${entry.task}.csv`]))
+}
+
 function listOutputs(manifest: ClassManifest): Set<string> {
   const learners = listLearners(manifest)
   const pages = [
     ...learners.map(({ name }) => pageFile(name)),
     ...listResultsPages(learners).map(({ file }) => file),
   ]
-  return new Set([manifestFile, ...summaryFiles, ...pages, ...listMoodleFiles(manifest).values()])
+  const imports = [...listMoodleFiles(manifest).values(), ...listCanvasFiles(manifest).values()]
+  return new Set([manifestFile, ...summaryFiles, ...pages, ...imports])
 }

@@ -6,8 +6,8 @@ import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts
 import { toStanding } from './overview.ts'
 import { classifyStanding, countStars } from './totals.ts'
 
-/** A learner's saved attempts. `damagedTasks` have an attempt that is missing or was edited. */
-export type AttemptHistory = { attempts: ClassAttempt[]; damagedTasks: string[] }
+/** A learner's saved attempts. The `withdrawn` ones never count. `damagedTasks` have one that is missing or was edited. */
+export type AttemptHistory = { attempts: ClassAttempt[]; withdrawn: ClassAttempt[]; damagedTasks: string[] }
 
 /** The grading policy: a learner's best attempt counts. Returns that attempt, or a record that says why there is none. */
 export function selectResult(
@@ -15,8 +15,9 @@ export function selectResult(
   { task, title }: ClassTask,
   history: AttemptHistory,
 ): ClassRecord {
-  const attempts = history.attempts.filter((attempt) => attempt.task === task)
-  const describeGap = (kind: 'missing' | 'refused' | 'broke', why: string) => ({
+  // A learner who is only in `--map` is absent from the tasks that it gives them no file for.
+  const attempts = history.attempts.filter((attempt) => attempt.task === task && attempt.mappedFiles !== '')
+  const describeGap = (kind: 'absent' | 'refused' | 'broke', why: string) => ({
     learner: name,
     task,
     title,
@@ -31,14 +32,15 @@ export function selectResult(
     candidates.push(
       describeGap('broke', `A saved result is missing or was edited. Grade task ${task} again.`),
     )
+  const finished = [...history.attempts, ...history.withdrawn].filter((attempt) => attempt.task === task)
   for (const { id, source, tasks, doubt } of entries)
-    if (tasks.includes(task) && !attempts.some((other) => other.learner === id && other.source === source))
+    if (tasks.includes(task) && !finished.some((other) => other.learner === id && other.source === source))
       candidates.push(
         doubt
           ? describeGap('refused', doubt)
           : describeGap('broke', `Grading didn't finish. Grade task ${task} in ${source} again.`),
       )
-  return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
+  return candidates.sort(compareResults)[0] ?? describeGap('absent', 'Not in any export for this task.')
 }
 
 /** When unsure, never score: a failed attempt has no grade while we may have graded the wrong code. */

@@ -9,7 +9,7 @@ export const formatPrefix = 'gossip-workbench-class/'
  * Increase this, and extend `upgradeReportFile`, when saved files no longer fit these schemas, or saved sections no
  * longer fit the page's styles or script.
  */
-export const formatVersion = 4
+export const formatVersion = 5
 export const reportFormat = `${formatPrefix}${formatVersion}` as const
 
 const outcomeSchema = z.discriminatedUnion('kind', [
@@ -20,8 +20,11 @@ const outcomeSchema = z.discriminatedUnion('kind', [
     /** HTML for the learner's page. */
     section: z.string(),
   }),
-  /** missing: not submitted. refused: not gradable. needs-go: the machine lacks Go or a module. broke: it failed. */
-  z.object({ kind: z.enum(['missing', 'refused', 'needs-go', 'broke']), why: z.string() }),
+  /**
+   * absent: in none of the task's exports. missing: in an export, without a program. refused: not gradable.
+   * needs-go: the machine lacks Go or a module. broke: it failed.
+   */
+  z.object({ kind: z.enum(['absent', 'missing', 'refused', 'needs-go', 'broke']), why: z.string() }),
 ])
 
 const isolationSchema = z.enum(['bubblewrap', 'processes'])
@@ -53,6 +56,8 @@ const attemptSchema = z.object({
   isolation: isolationSchema,
   /** The submitted files that were used, relative to the class folder. */
   inputs: z.array(z.string()).optional(),
+  /** Set if only `--map` caused this attempt. See `getMappedFiles`. */
+  mappedFiles: z.string().optional(),
   intake: z
     .object({
       /** Says why a failure may not be the learner's real result. See `withholdZero`. */
@@ -122,6 +127,14 @@ const taskSchema = z.object({
   points: z.number().min(0).optional(),
 })
 
+/** The latest `--map` for one task in one class folder. `learner` and `owner`, who uploaded the file, are `id`s. */
+const mapSchema = z.object({
+  source: z.string(),
+  task: taskNumberSchema,
+  /** A learner who is only in the map has a row with an empty `file` for each task that the map gives them no file for. */
+  rows: z.array(z.object({ learner: z.string(), file: z.string(), owner: z.string().optional() })),
+})
+
 const shardSchema = z.object({
   part: z.int().min(1),
   of: z.int().min(1).max(9999),
@@ -136,7 +149,7 @@ const shardSchema = z.object({
 
 /**
  * Describes a report folder.
- * `tasks`, `entries`, `emails`, `worksheets` and `attempts` include earlier runs, and the other fields describe the latest.
+ * `tasks`, `entries`, `emails`, `worksheets`, `maps` and `attempts` include earlier runs, and the other fields describe the latest.
  */
 export const manifestSchema = z.object({
   format: z.literal(reportFormat),
@@ -149,6 +162,7 @@ export const manifestSchema = z.object({
   /** The email address for each Moodle `id`, from `--worksheet`. */
   emails: z.record(z.string(), z.string()),
   worksheets: z.array(worksheetSchema).optional(),
+  maps: z.array(mapSchema).optional(),
   /** The Classroom assignments that any run named with `--assignment`. */
   assignments: z.array(z.string()).optional(),
   /** The files to report as skipped, unless a record lists them as an input. `learner` is an `id`. */
@@ -156,6 +170,8 @@ export const manifestSchema = z.object({
   /** The names of each `id`'s attempt files when a run last finished, so that a lost file is noticed. */
   attempts: z.record(z.string(), z.array(z.string().regex(attemptFileName))),
   isFinished: z.boolean(),
+  /** Set by the upgrade if gradebook.csv is from a release that wrote 0 for an absent learner. The next run clears it. */
+  hasAbsentZeros: z.literal(true).optional(),
 })
 
 /** The result of grading one submission for one task. A report never deletes one. */
@@ -169,5 +185,6 @@ export type ClassOutcome = ClassRecord['outcome']
 export type ClassEntry = z.infer<typeof entrySchema>
 export type Participant = z.infer<typeof participantSchema>
 export type Worksheet = z.infer<typeof worksheetSchema>
+export type ClassMap = z.infer<typeof mapSchema>
 export type ClassTask = z.infer<typeof taskSchema>
 export type ClassManifest = z.infer<typeof manifestSchema>

@@ -2,9 +2,17 @@ import papaparse from 'papaparse'
 import { withDefaultLauncher } from '../../../course/launcher.ts'
 import { sanitize, truncate } from '../../../render/format/text.ts'
 import { buildJunitSuite, type JunitSuite } from '../../../render/reporters/junit.ts'
-import { formatLateTasks, formatStamp, getTaskHeading, headings } from '../gradebook/columns.ts'
+import {
+  arrangeColumns,
+  formatLateTasks,
+  formatStamp,
+  getTaskHeading,
+  headings,
+  listColumns,
+} from '../gradebook/columns.ts'
 import { type GradebookRow, stampRow } from '../gradebook/gradebook.ts'
-import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts'
+import type { AttemptHistory } from '../gradebook/policy.ts'
+import type { ClassRecord, ClassTask } from '../records/records.ts'
 import { type SkippedFile, skipReasonText } from '../records/skipped.ts'
 import { describeMatch } from './class-wording.ts'
 
@@ -43,12 +51,13 @@ export const attemptsCsvHeader = `${byteOrderMark}learner,task,folder,seed,late,
 /** One row for each of a learner's attempts. `results` are the ones that count. */
 export function renderAttemptsRows(
   learner: string,
-  attempts: ClassAttempt[],
+  { attempts, withdrawn }: AttemptHistory,
   results: ClassRecord[],
 ): string {
-  const rows = attempts.map((attempt) => {
+  const rows = [...attempts, ...withdrawn].map((attempt) => {
     const { task, source, seed, isLate, outcome } = attempt
     const verdict = outcome.kind === 'graded' ? outcome.report.verdict : outcome.kind
+    const counts = results.includes(attempt) ? 'yes' : 'no'
     return [
       learner,
       task,
@@ -56,31 +65,44 @@ export function renderAttemptsRows(
       String(seed),
       isLate ? 'yes' : '',
       verdict,
-      results.includes(attempt) ? 'yes' : 'no',
+      withdrawn.includes(attempt) ? 'withdrawn' : counts,
     ]
   })
   return rows.length === 0 ? '' : renderCsv(rows)
 }
 
-/** One row for each learner. The teacher's own columns come after the grades. */
-export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]): string {
-  const { name, id, section, total, late, stamp } = headings
+/** One row for each learner. The stamp is last in any `order`, so that a sort that omits the last columns is noticed. */
+export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[], order: string[]): string {
+  const { name, id, total, late, stamp } = headings
   const own = gradebook.flatMap(({ typedTexts }) => [...typedTexts.keys()])
-  const columns = [...new Set([name, id, section, ...tasks.map(getTaskHeading), total, late, ...own, stamp])]
+  const columns = [...arrangeColumns(listColumns(tasks, own), order), stamp]
   const rows = gradebook.map((row) => {
-    const rowStamp = stampRow(row, tasks)
+    const rowStamp = stampRow(row, tasks, gradebook.length)
     const cells = new Map([
       [name, row.learner.name],
       [id, row.learner.account?.id],
-      ...tasks.map((task) => [getTaskHeading(task), rowStamp.grades.get(task.task)?.value] as const),
       [total, row.total?.toString()],
       [late, formatLateTasks(row.lateTasks)],
       ...row.typedTexts,
+      ...tasks.map((task) => [getTaskHeading(task), rowStamp.grades.get(task.task)?.value] as const),
       [stamp, formatStamp(rowStamp)],
     ])
     return columns.map((column) => cells.get(column) ?? '')
   })
   return byteOrderMark + renderCsv([columns, ...rows])
+}
+
+/** Canvas takes a blank cell as erasing the grade, so this has one task, and only the learners who have a grade for it. */
+export function renderCanvasCsv(task: ClassTask, tasks: ClassTask[], gradebook: GradebookRow[]): string {
+  const { name, id, section } = headings
+  const rows = gradebook.flatMap(({ learner, points, typedGrades, typedTexts }) => {
+    const grade = typedGrades.get(task.task)?.value === 'EX' ? 'EX' : points[tasks.indexOf(task)]
+    if (grade === undefined) return []
+    // In Canvas, a Moodle ID would be another person's.
+    const canvasId = learner.account?.platform === 'canvas' ? learner.account.id : ''
+    return [[learner.name, typedTexts.get(id) ?? canvasId, typedTexts.get(section) ?? '', String(grade)]]
+  })
+  return byteOrderMark + renderCsv([[name, id, section, getTaskHeading(task)], ...rows])
 }
 
 export function renderSkippedCsv(files: SkippedFile[]): string {

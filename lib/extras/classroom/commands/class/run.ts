@@ -9,13 +9,14 @@ import { requireTask } from '../../../../course/track/resolve-task.ts'
 import { formatPath, pluralize, sanitize } from '../../../../render/format/text.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
 import { parsePoints } from '../../gradebook/gradebook.ts'
+import type { TypedCell } from '../../gradebook/typed-cells.ts'
 import { checkCsvSize } from '../../intake/csv.ts'
 import { listPhantoms } from '../../intake/export-names.ts'
 import { listLookalikes } from '../../intake/lookalikes.ts'
 import { readWorksheet } from '../../intake/worksheet.ts'
 import { mergeShards } from '../../merge.ts'
 import type { ClassManifest } from '../../records/records.ts'
-import { ReportFolder } from '../../report-folder.ts'
+import { listCanvasFiles, ReportFolder } from '../../report-folder.ts'
 import { lockReport } from '../../report-lock.ts'
 import { renderClassOverview } from '../../text/class-text.ts'
 import type { ClassInvocation } from './command.ts'
@@ -45,8 +46,11 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   for (const { path } of shards) checkCsvSize(join(path, gradebookFile))
   const sheets = worksheets.map((file) => readWorksheet(resolve(cwd, file)))
   const report = await openReport(context, reportName)
-  const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, keepEdits)
-  const shardEdits = shards.flatMap(readShardEdits)
+  let shardEdits: TypedCell[] = []
+  const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, (next) => {
+    shardEdits = shards.flatMap((shard) => readShardEdits(shard, next))
+    keepEdits(report, next)
+  })
   for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits))
     context.notify(
       sanitize(
@@ -88,6 +92,9 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   // A large class can have more lines than a call can have arguments.
   for (const line of renderClassOverview(overview, context.style)) context.print(line)
   context.print('', `Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)
+  const canvasFiles = [...listCanvasFiles(manifest).values()]
+  if (canvasFiles.length > 0 && manifest.entries.some(({ account }) => account?.platform === 'canvas'))
+    context.print(`Import into Canvas: ${formatList(canvasFiles)}`)
   const kinds = overview.learners.flatMap(({ standings }) => standings.map(({ kind }) => kind))
   const goCount = kinds.filter((kind) => kind === 'needs-go').length
   if (goCount > 0)

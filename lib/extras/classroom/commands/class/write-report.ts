@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import { formatList } from '../../../../common/format.ts'
 import { readIfExists } from '../../../../course/workspace/disk-error.ts'
 import { JunitStream } from '../../../../render/reporters/junit.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
@@ -19,12 +20,13 @@ import { renderClassPage, renderResultsPage } from '../../pages/class-page.tsx'
 import { renderLearnerPage } from '../../pages/learner-page.ts'
 import { readEdits } from '../../read-edits.ts'
 import type { ClassManifest } from '../../records/records.ts'
-import { listResultsPages, pageFile, type ReportFolder } from '../../report-folder.ts'
+import { listCanvasFiles, listResultsPages, pageFile, type ReportFolder } from '../../report-folder.ts'
 import {
   attemptsCsvHeader,
   buildClassSuites,
   gradesCsvHeader,
   renderAttemptsRows,
+  renderCanvasCsv,
   renderGradebookCsv,
   renderGradesRows,
   renderSkippedCsv,
@@ -44,17 +46,32 @@ export async function writeClassReport(
   // The teacher may have saved the gradebook while the class was being graded.
   const { typed } = readEdits(folder, manifest)
   folder.saveTypedCells(typed)
-  const { summaries, gradebook, typedGrades } = await writeLearners(folder, learners, manifest, typed, signal)
+  const { summaries, gradebook, typedGrades, withdrawn } = await writeLearners(
+    folder,
+    learners,
+    manifest,
+    typed,
+    signal,
+  )
   const names = new Map(learners.flatMap(({ name, entries }) => entries.map(({ id }) => [id, name])))
   const files = manifest.files.map((file) => ({ ...file, learner: file.learner && names.get(file.learner) }))
   const overview = summarizeClass(summaries, { ...manifest, files }, typedGrades)
   folder.write('index.html', renderClassPage(overview))
   for (const page of listResultsPages(overview.learners))
     folder.write(page.file, renderResultsPage(overview.tasks, page.learners))
-  const gradebookCsv = folder.startFile(gradebookFile, renderGradebookCsv(manifest.tasks, gradebook))
+  const gradebookCsv = folder.startFile(
+    gradebookFile,
+    renderGradebookCsv(manifest.tasks, gradebook, typed.columns),
+  )
   if (readGradebook() !== before) return writeClassReport(folder, manifest, signal, notify)
   gradebookCsv.commit()
+  if (withdrawn.size > 0)
+    notify(
+      `An attempt no longer counts, because its row of --map changed: ${formatList([...withdrawn], 50)}.`,
+    )
   folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
+  for (const [task, file] of listCanvasFiles(manifest))
+    folder.write(file, renderCanvasCsv(task, manifest.tasks, gradebook))
   folder.finish(writeMoodleFiles(folder, manifest, gradebook, notify))
   return overview
 }
@@ -70,6 +87,7 @@ async function writeLearners(
   const typedGrades: TypedGrade[] = []
   const gradebook: GradebookRow[] = []
   const summaries: RecordSummary[] = []
+  const withdrawn = new Set<string>()
   const junit = new JunitStream()
   const junitFile = folder.startFile('junit.xml', junit.renderHeader())
   const gradesFile = folder.startFile('grades.csv', gradesCsvHeader)
@@ -81,7 +99,8 @@ async function writeLearners(
     const history = folder.readHistory(learner, manifest)
     const results = manifest.tasks.map((task) => selectResult(learner, task, history))
     const records = results.map((result) => ({ ...result, learner: learner.name }))
-    attemptsFile.append(renderAttemptsRows(learner.name, history.attempts, results))
+    attemptsFile.append(renderAttemptsRows(learner.name, history, results))
+    for (const { task } of history.withdrawn) withdrawn.add(`${learner.name} (${task})`)
     const row = buildGradebookRow(learner, manifest.tasks, records, typed)
     gradebook.push(row)
     const grades = listTypedGrades(row, manifest.tasks, history.attempts)
@@ -96,5 +115,5 @@ async function writeLearners(
   junitFile.commit()
   gradesFile.commit()
   attemptsFile.commit()
-  return { summaries, gradebook, typedGrades }
+  return { summaries, gradebook, typedGrades, withdrawn }
 }
