@@ -29,7 +29,7 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
     assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
     maps: joinMaps([...(previous?.maps ?? []), ...(run.maps ?? [])]),
     attempts: previous?.attempts ?? {},
-    hasAbsentZeros: undefined,
+    hasEarlierGradebook: undefined,
   }
   const manifest = addWorksheets(joined, previous, run)
   // A shard sees only some of the learners, so the merge checks them.

@@ -39,7 +39,7 @@ export function upgradeReportFile(file: unknown, path: string): unknown {
     )
   const saved = file4.safeParse(file).data ?? upgradeFormat3(file)
   if (saved === undefined) return file
-  return { ...saved, format: reportFormat, ...('entries' in saved && { hasAbsentZeros: true }) }
+  return { ...saved, format: reportFormat, ...('entries' in saved && { hasEarlierGradebook: true }) }
 }
 
 function upgradeFormat3(file: unknown): object | undefined {

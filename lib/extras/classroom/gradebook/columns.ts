@@ -1,7 +1,4 @@
-/*
- * The columns of gradebook.csv, which is both an export and the place where a teacher types grades. Canvas requires the
- * first three. It offers every other column as a new assignment, unless the heading contains "Final Points".
- */
+// The columns of gradebook.csv, where a teacher reads and types grades. The files for Canvas share the first three.
 import { hash } from 'node:crypto'
 import type { ClassTask } from '../records/records.ts'
 

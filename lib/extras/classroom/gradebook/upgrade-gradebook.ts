@@ -24,8 +24,7 @@ type SavedReport = {
  */
 export function upgradeGradebook(header: CsvRow, rows: CsvRow[], report: SavedReport): CsvRow[] | undefined {
   const stampColumn = header.cells.indexOf(headings.stamp)
-  // That flag lasts until this release first writes the report.
-  if (stampColumn < 0) return report.manifest.hasAbsentZeros ? addStamps(header, rows, report) : undefined
+  if (stampColumn < 0) return report.manifest.hasEarlierGradebook ? addStamps(header, rows, report) : undefined
   const isOld = ({ cells }: CsvRow): boolean => /^r\w+ \d/.test(cells[stampColumn] ?? '')
   if (!rows.some(isOld)) return undefined
   const upgrade = (row: CsvRow): CsvRow => ({

@@ -170,8 +170,8 @@ export const manifestSchema = z.object({
   /** The names of each `id`'s attempt files when a run last finished, so that a lost file is noticed. */
   attempts: z.record(z.string(), z.array(z.string().regex(attemptFileName))),
   isFinished: z.boolean(),
-  /** Set by the upgrade if gradebook.csv is from a release that wrote 0 for an absent learner. The next run clears it. */
-  hasAbsentZeros: z.literal(true).optional(),
+  /** Set by the upgrade if gradebook.csv is from 4.0.0 or earlier. The next run clears it. */
+  hasEarlierGradebook: z.literal(true).optional(),
 })
 
 /** The result of grading one submission for one task. A report never deletes one. */
