@@ -48,7 +48,9 @@ export function describeMaps(
   tasks: Task[],
   folder: string,
 ): ClassMap[] {
-  const owners = new Map(learners.flatMap(({ id, uploads }) => uploads.map(({ path }) => [path, id])))
+  const owners = Object.fromEntries(
+    learners.flatMap(({ id, uploads }) => uploads.map(({ path }) => [path, id])),
+  )
   return tasks.map((task) => {
     const byLearner = groupBy(
       mapping.filter((row) => row.task === task),
@@ -57,9 +59,9 @@ export function describeMaps(
     const rows = learners.flatMap(({ id, name, uploads }) => {
       const files = byLearner.get(name)?.map((row) => normalizeMappedPath(folder, row.file))
       if (files === undefined) return uploads.length === 0 ? { learner: id, file: '' } : []
-      return files.sort().map((file) => ({ learner: id, file, owner: owners.get(file.replace(/\/.*/, '')) }))
+      return files.sort().map((file) => ({ learner: id, file }))
     })
-    return { source: basename(folder), task: task.number, rows }
+    return { source: basename(folder), task: task.number, rows, owners }
   })
 }
 

@@ -127,12 +127,14 @@ const taskSchema = z.object({
   points: z.number().min(0).optional(),
 })
 
-/** The latest `--map` for one task in one class folder. `learner` and `owner`, who uploaded the file, are `id`s. */
+/** The latest `--map` for one task in one class folder. `learner` is an `id`. */
 const mapSchema = z.object({
   source: z.string(),
   task: taskNumberSchema,
   /** A learner who is only in the map has a row with an empty `file` for each task that the map gives them no file for. */
-  rows: z.array(z.object({ learner: z.string(), file: z.string(), owner: z.string().optional() })),
+  rows: z.array(z.object({ learner: z.string(), file: z.string() })),
+  /** The `id` of the learner who uploaded each of the folder's top-level files and folders. */
+  owners: z.record(z.string(), z.string()),
 })
 
 const shardSchema = z.object({

@@ -1,9 +1,10 @@
-import { writeFileSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
-import { failing, gradeEcho, passing, readCsv, readGrades } from './class-fixtures.ts'
+import { failing, gradeEcho, listAttemptFiles, passing, readCsv, readGrades } from './class-fixtures.ts'
 
 it('matches a mapped name whose accents and spaces are encoded differently', async () => {
   const name = 'Zoe\u0308 Ray'
@@ -46,6 +47,25 @@ describe('a corrected row', () => {
     ])
     expect((await gradeWithMap(cwd, wrong)).verdicts.bob).toBe('passed')
   })
+
+  it.each(['bob,0.1,bob/0.1.ts', 'learner,task,file'])(
+    "withdraws 4.0.0's attempt on another learner's file, after %s",
+    async (correction) => {
+      const cwd = createTempDir(files)
+      await gradeWithMap(cwd, 'bob,0.1,ada/main.ts')
+      // That release didn't record which attempts came from the map.
+      for (const file of listAttemptFiles(join(cwd, 'out'))) {
+        const { format, attempt } = JSON.parse(readFileSync(file, 'utf8'))
+        delete attempt.mappedFiles
+        writeFileSync(
+          file,
+          JSON.stringify({ format, sha256: hash('sha256', JSON.stringify(attempt)), attempt }),
+        )
+      }
+      expect((await gradeEcho(cwd)).verdicts.bob).toBe('passed')
+      expect((await gradeWithMap(cwd, correction)).verdicts).toEqual({ ada: 'passed', bob: 'violated' })
+    },
+  )
 
   it('leaves no grade for a learner whom only that row named', async () => {
     const cwd = createTempDir(files)
