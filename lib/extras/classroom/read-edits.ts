@@ -53,6 +53,7 @@ export function readEdits(
     readGrades(sheetRow)
     readTexts(sheetRow)
   }
+  checkIds(report, sheetRows)
   checkPoints(report, path, sheetRows, nextTasks)
   return { typed: report.typed, isUpgraded: sheetRows[0]?.isUpgraded ?? false }
 }
@@ -212,6 +213,21 @@ function applyGrade(
   }
 }
 
+/** Canvas would give two rows' grades to one person. */
+function checkIds({ learners, typed }: Report, rows: SheetRow[]): void {
+  const findTyped = (learner: ClassLearner): string | undefined => {
+    const cell = typed.find(learner, 'text', headings.id)
+    return cell?.isCleared ? undefined : cell?.value
+  }
+  const byId = Map.groupBy(learners, (learner) => findTyped(learner) ?? learner.account?.id)
+  for (const row of rows) {
+    const id = findTyped(row.learner)
+    const other = id === undefined ? undefined : byId.get(id)?.find((learner) => learner !== row.learner)
+    if (other)
+      reject(row, row.columns.indexOf(headings.id), `${other.name} has that ID too. Correct one of them.`)
+  }
+}
+
 /** Only the teacher knows whether a typed 1 is still 1 point when a pass earns 100. */
 function checkPoints(
   { manifest, typed, learners }: Report,
@@ -234,7 +250,7 @@ function checkPoints(
         'typed-for-other-points',
         sanitize(
           `Can't use the grades in ${path} with ${next} points for task ${task.task}, because you typed ${formatList(grades, 20)}. ` +
-            `That file is unchanged. Clear those grades, run the command again, and then type them out of ${next}.`,
+            `That file is unchanged. Clear those grades, run the command again, and then type them out of ${next}${manifest.shard ? ' into the merged gradebook' : ''}.`,
         ),
       )
   }

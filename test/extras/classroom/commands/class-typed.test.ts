@@ -298,3 +298,12 @@ it("has only the columns that Canvas's importer takes, after a byte order mark f
   // Canvas's lib/gradebook_importer.rb skips a heading that contains one of these, and takes any other for an assignment.
   expect(others.filter((name) => !/(Current|Final) (Score|Points|Grade)/.test(name))).toEqual([echo])
 })
+
+it('stops if two rows have one ID, because Canvas would give both grades to one person', async () => {
+  const book = openClass()
+  book.type({ 0: { ID: '7' }, 2: { ID: '7' } })
+  expect(await book.run()).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/cell B2 .*zoë has that ID too/),
+  })
+})
