@@ -126,3 +126,10 @@ it('keeps marks of text direction, and dates in other digits', () => {
     modified: '٥ يناير ٢٠٢٦، ٠٩:٠٠',
   })
 })
+
+it('reads a worksheet whose maximum was lowered below a grade', () => {
+  const columns = createColumns(moodleLanguages.de, ['graded']).map((column) =>
+    column.slice(1).every((cell) => cell === '12,50') ? [column[0], '10,00', '10,00', '10,00'] : column,
+  )
+  expect(read(columns).maxGrade).toBe(10)
+})

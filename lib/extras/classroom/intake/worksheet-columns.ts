@@ -84,8 +84,11 @@ export function findColumns(columns: Column[], choose: ChooseColumn): WorksheetC
 function startsWithGrade([grade, limit, ...rest]: Column[]): boolean {
   if (!grade || !limit || hasDates(limit) || new Set(limit.cells).size > 1) return false
   const [text = ''] = limit.cells
+  // A grade can exceed a maximum that was lowered later.
   const fits = (cell: string): boolean =>
-    hasWords(limit) || text.includes('\n') ? text.includes(cell) : parseDecimal(cell) <= parseDecimal(text)
+    hasWords(limit) || text.includes('\n')
+      ? text.includes(cell)
+      : !Number.isNaN(parseDecimal(cell) + parseDecimal(text))
   const date = rest.findIndex(hasDates)
   return text !== '' && grade.cells.every(fits) && date >= 0 && rest.slice(0, date).every(hasWords)
 }
