@@ -24,7 +24,8 @@ type SavedReport = {
  */
 export function upgradeGradebook(header: CsvRow, rows: CsvRow[], report: SavedReport): CsvRow[] | undefined {
   const stampColumn = header.cells.indexOf(headings.stamp)
-  if (stampColumn < 0) return report.manifest.hasEarlierGradebook ? addStamps(header, rows, report) : undefined
+  if (stampColumn < 0)
+    return report.manifest.hasEarlierGradebook ? addStamps(header, rows, report) : undefined
   const isOld = ({ cells }: CsvRow): boolean => /^r\w+ \d/.test(cells[stampColumn] ?? '')
   if (!rows.some(isOld)) return undefined
   const upgrade = (row: CsvRow): CsvRow => ({

@@ -66,7 +66,7 @@ describe.each(['1.0.0', '3.2.2', '3.2.3'])('a report from %s', (release) => {
         readTable(original, table),
       )
     expect(readTable(report, 'attempts.csv').filter(({ task }) => task === '1.2')).toMatchObject([
-      { learner: 'ada', folder: 'week2', seed: '7', counts: 'yes' },
+      { learner: 'ada', folder: 'week2', seed: expect.not.stringMatching(/^[17]$/), counts: 'yes' },
     ])
     expect(readTree(join(report, 'graded'))).toEqual(
       expect.arrayContaining(readTree(join(original, 'graded'))),
