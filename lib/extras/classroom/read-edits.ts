@@ -224,7 +224,11 @@ function checkIds({ learners, typed }: Report, rows: SheetRow[]): void {
     const id = findTyped(row.learner)
     const other = id === undefined ? undefined : byId.get(id)?.find((learner) => learner !== row.learner)
     if (other)
-      reject(row, row.columns.indexOf(headings.id), `${other.name} has that ID too. Correct one of them.`)
+      reject(
+        row,
+        row.columns.indexOf(headings.id),
+        `${other.name} has that ID too. Correct or clear it. If they're one person, keep the ID in one row, and type the grades there.`,
+      )
   }
 }
 

@@ -123,7 +123,7 @@ export class ReportFolder {
     return hash('sha256', json) === data.sha256 ? data.attempt : undefined
   }
 
-  readHistory({ entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
+  readHistory({ ids, entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
     const history: AttemptHistory = { attempts: [], withdrawn: [], damagedTasks: [] }
     for (const id of new Set(entries.map((entry) => entry.id)))
       for (const name of this.listAttempts(id, manifest)) {
@@ -131,7 +131,7 @@ export class ReportFolder {
         if (!attempt) history.damagedTasks.push(name.slice(0, name.indexOf('_')))
         // In another folder, a group may have the same ID, or other members.
         else if (entries.some((entry) => entry.id === id && entry.source === attempt.source))
-          history[isWithdrawn(attempt, manifest.maps ?? []) ? 'withdrawn' : 'attempts'].push(
+          history[isWithdrawn(attempt, manifest.maps ?? [], ids) ? 'withdrawn' : 'attempts'].push(
             withholdZero(attempt),
           )
       }

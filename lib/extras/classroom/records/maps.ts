@@ -1,5 +1,6 @@
 import { groupBy } from '../../../common/collections.ts'
 import type { ClassAttempt, ClassMap } from './records.ts'
+import { shortenPath } from './skipped.ts'
 
 type Target = Pick<ClassAttempt, 'learner' | 'task' | 'source'>
 
@@ -18,15 +19,18 @@ export function getMappedFiles(maps: ClassMap[], target: Target): string | undef
   return own.length === 0 ? undefined : own.map(({ file }) => file).join('\n')
 }
 
-/** Whether the attempt came from a row of `--map` that the teacher has since changed or deleted. */
-export function isWithdrawn(attempt: ClassAttempt, maps: ClassMap[]): boolean {
+/** Whether the attempt came from a row of `--map` that the teacher has since changed or deleted. `ids` are its learner's. */
+export function isWithdrawn(attempt: ClassAttempt, maps: ClassMap[], ids: string[]): boolean {
   if (attempt.mappedFiles !== undefined) return attempt.mappedFiles !== getMappedFiles(maps, attempt)
   // Up to 4.0.0, attempts had no `mappedFiles`. Only a map can have given a learner a file that they didn't upload.
   const [file] = attempt.inputs ?? []
   const map = findMap(maps, attempt)
   if (file === undefined || map === undefined) return false
-  const top = file.replace(/\/.*/, '')
-  const holders = map.rows.filter((row) => row.file === file).map(({ learner }) => learner)
-  if (Object.hasOwn(map.owners, top)) holders.push(map.owners[top] as string)
-  return holders.length > 0 && !holders.includes(attempt.learner)
+  const owner = Object.entries(map.owners).find(([path]) => path === file.replace(/\/.*/, ''))?.[1]
+  const mapped = map.rows.filter((row) => shortenPath(row.file) === file).map(({ learner }) => learner)
+  if (ids.some((id) => id === owner || mapped.includes(id))) return false
+  // A folder's ID can change between runs, so another owner proves nothing unless this learner has an upload of their own.
+  return (
+    mapped.length > 0 || (owner !== undefined && Object.values(map.owners).some((id) => ids.includes(id)))
+  )
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
+import { addFiles } from '../../../course/track/exercises.ts'
 import { failing, gradeEcho, listAttemptFiles, passing, readCsv, readGrades } from './class-fixtures.ts'
 
 it('matches a mapped name whose accents and spaces are encoded differently', async () => {
@@ -25,6 +26,18 @@ it("gives no 0 for another task to a learner who isn't in the export", async () 
 
 describe('a corrected row', () => {
   const files = { 'in/ada/main.ts': passing, 'in/bob/0.1.ts': failing, 'fixed.ts': passing }
+
+  /** 4.0.0 didn't record which attempts came from the map. */
+  function forgetMappedFiles(cwd: string) {
+    for (const file of listAttemptFiles(join(cwd, 'out'))) {
+      const { format, attempt } = JSON.parse(readFileSync(file, 'utf8'))
+      delete attempt.mappedFiles
+      writeFileSync(
+        file,
+        JSON.stringify({ format, sha256: hash('sha256', JSON.stringify(attempt)), attempt }),
+      )
+    }
+  }
 
   function gradeWithMap(cwd: string, rows: string) {
     writeFileSync(join(cwd, 'map.csv'), rows)
@@ -53,19 +66,28 @@ describe('a corrected row', () => {
     async (correction) => {
       const cwd = createTempDir(files)
       await gradeWithMap(cwd, 'bob,0.1,ada/main.ts')
-      // That release didn't record which attempts came from the map.
-      for (const file of listAttemptFiles(join(cwd, 'out'))) {
-        const { format, attempt } = JSON.parse(readFileSync(file, 'utf8'))
-        delete attempt.mappedFiles
-        writeFileSync(
-          file,
-          JSON.stringify({ format, sha256: hash('sha256', JSON.stringify(attempt)), attempt }),
-        )
-      }
+      forgetMappedFiles(cwd)
       expect((await gradeEcho(cwd)).verdicts.bob).toBe('passed')
       expect((await gradeWithMap(cwd, correction)).verdicts).toEqual({ ada: 'passed', bob: 'violated' })
     },
   )
+
+  it("leaves a learner's own pass, even if another folder changes how the names are read", async () => {
+    const folder = 'cs101-hw1_submissions_2027_01_05_T_10_00_00'
+    const cwd = createTempDir({
+      [`${folder}/cs101-hw1-ada/0.1.ts`]: passing,
+      [`${folder}/cs101-hw1-bob/0.1.ts`]: failing,
+    })
+    await runWorkbench(`class ${folder} --task 0.1 --report out`, { cwd })
+    addFiles(cwd, {
+      [`${folder}/cs101-hw1-ada/0.1.ts`]: failing,
+      [`${folder}/cy/x.ts`]: passing,
+      'map.csv': 'cy,0.1,cy/x.ts',
+    })
+    await runWorkbench(`class ${folder} --task 0.1 --map map.csv --report out`, { cwd })
+    expect(readCsv(cwd, 'out/attempts.csv').map(({ counts }) => counts)).not.toContain('withdrawn')
+    expect(readGrades(cwd).verdicts).toMatchObject({ ada: 'passed', cy: 'passed' })
+  })
 
   it('leaves no grade for a learner whom only that row named', async () => {
     const cwd = createTempDir(files)
