@@ -19,8 +19,8 @@ const packagePath = (...parts: string[]) => path.join(folder, 'node_modules', 'g
 
 beforeAll(async () => {
   // Skip the prepare script: rebuilding dist/ would disrupt tests running in parallel.
-  const { stdout } = await npm(repository, 'pack', '--json', '--ignore-scripts', '--pack-destination', folder)
-  const tarball = `./${JSON.parse(stdout)[0].filename}`
+  await npm(repository, 'pack', '--ignore-scripts', '--pack-destination', folder)
+  const tarball = `./gossip-workbench-${version}.tgz`
   await npm(folder, 'install', '--prefer-offline', '--no-audit', '--no-fund', tarball)
 }, 300_000)
 
