@@ -90,7 +90,8 @@ const stallFrom = (node: string, from: number): Fault => ({ kind: 'pause', node,
 function planStallsAfterRestarts(rng: Rng) {
   const nodes = nodeIds(25)
   const shuffled = toShuffled(rng, nodes)
-  const [restarted, live] = [shuffled.slice(0, 20), shuffled.slice(20)]
+  const restarted = shuffled.slice(0, 20)
+  const live = shuffled.slice(20)
   const restarts = restarted.map((node, index): Fault => {
     const at = 500 + 4000 * Math.floor(index / 5)
     return { kind: 'crash', node, at, restartAt: at + 3900 }
