@@ -19,7 +19,7 @@ import type { Grader } from '../rules/grader/grader.ts'
 import { toIntegerGrader } from '../rules/grader/integer-grader.ts'
 import { loadGrader } from '../rules/grader/load-grader.ts'
 import { buildSeededPlan } from '../rules/grader/planned-runs.ts'
-import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
+import { bundleProgram, hashBundle } from '../runtime/kinds/bundle.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 
 /** Every kind but `own` is a reason to run our solution. */

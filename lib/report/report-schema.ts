@@ -1,8 +1,8 @@
 // The definition of a report. Loading zod is slow, so code that doesn't read a saved report uses the types in report.ts.
 
 import { z } from 'zod'
+import { languages } from '../common/language.ts'
 import { schemaFor } from '../common/schema-for.ts'
-import { languages } from '../course/track/languages.ts'
 import { maxStars } from '../course/workspace/journal.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
 import { otherRuntimes } from '../runtime/program/other-runtimes.ts'

@@ -1,7 +1,7 @@
 // Whose progress a grading counts for. A `--bin` command isn't a source file, so it's never a task's current program.
 
 import { dirname, resolve } from 'node:path'
-import { getLanguage } from '../course/track/languages.ts'
+import { getLanguage } from '../common/language.ts'
 import { nameProgram } from '../course/workspace/current-program.ts'
 import { findWorkspace, locateWorkspace } from '../course/workspace/find.ts'
 import { isShipped, type TaskSubmission } from '../course/workspace/submission.ts'

@@ -1,8 +1,8 @@
 // Keeps the last program that passed each task in each language, in `.workbench/passed/`. Only another pass replaces it.
 
 import { existsSync } from 'node:fs'
+import { getLanguage, type Language } from '../common/language.ts'
 import { UserError } from '../common/user-error.ts'
-import { getLanguage, type Language } from '../course/track/languages.ts'
 import { readVersionedFile } from '../course/workspace/versioned-file.ts'
 import { statePath, type Workspace } from '../course/workspace/workspace.ts'
 import { writeFileAtomic } from '../course/workspace/write-file-atomic.ts'

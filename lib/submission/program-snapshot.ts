@@ -6,8 +6,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { readRegularFile } from '../course/workspace/disk-error.ts'
 import { resolveLinks } from '../course/workspace/paths.ts'
 import { listProgramSources } from '../course/workspace/program-sources.ts'
-import { bundleProgram } from '../runtime/build/bundle.ts'
-import type { BundleResult } from '../runtime/program/source-location.ts'
+import { bundleProgram } from '../runtime/kinds/bundle.ts'
+import type { BundleResult } from '../runtime/program/bundle.ts'
 
 /** `path` is relative to the main file's folder, with forward slashes. In a list, the main file comes first. */
 export type SourceFile = { path: string; text: string }

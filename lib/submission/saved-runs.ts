@@ -10,13 +10,11 @@ import type { TaskSubmission } from '../course/workspace/submission.ts'
 import { getResultKey, type Workspace } from '../course/workspace/workspace.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import { runIdForPlan } from '../report/run-id.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
+import { getKind } from '../runtime/kinds/bundle.ts'
+import type { Bundle } from '../runtime/program/bundle.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import type { SavedFeaturedRun, SavedRun, savedResultSchema } from './saved-run-schemas.ts'
 import { keepSavedPasses } from './upgrade-passes.ts'
-
-/** Has no path, so it stays valid if the workspace moves. */
-type Build = Omit<Bundle, 'file'>
 
 /** A typical program takes about 10 kB. */
 const maxBuildBytes = 200_000
@@ -49,20 +47,16 @@ export function saveRuns(submission: TaskSubmission, result: GradeResult, sessio
   if (error) session.notify(error.message)
 }
 
-function toSavedFeaturedRun(trace: Trace, { code, sourceMap }: Bundle): SavedFeaturedRun {
-  const build = { code, sourceMap }
-  const isSmall = Buffer.byteLength(JSON.stringify(build)) <= maxBuildBytes
-  return {
-    plan: trace.plan,
-    traceHash: hashTrace(trace),
-    buildHash: hashBuild(build),
-    ...(isSmall && { build }),
-  }
+function toSavedFeaturedRun(trace: Trace, bundle: Bundle): SavedFeaturedRun {
+  const run = { plan: trace.plan, traceHash: hashTrace(trace), buildHash: hashBuild(bundle) }
+  if (bundle.kind === 'go') return run
+  // Without its path, a build stays valid if the workspace moves.
+  const { file: _file, ...build } = bundle
+  return Buffer.byteLength(JSON.stringify(build)) <= maxBuildBytes ? { ...run, build } : run
 }
 
-/** Unlike `hashBundle`, this covers comments and formatting, which move the lines that a report cites. */
-export function hashBuild({ code, sourceMap }: Build): string {
-  return hash('sha256', code + JSON.stringify(sourceMap))
+export function hashBuild(bundle: Bundle): string {
+  return hash('sha256', getKind(bundle).identifyBuild(bundle))
 }
 
 /**

@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import { ignoreUserError } from '../common/user-error.ts'
 import { listRunIds, readRun } from '../course/workspace/runs.ts'
 import { getResultKey, type Workspace } from '../course/workspace/workspace.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
+import type { ScriptBundle } from '../runtime/program/bundle.ts'
 import { getPassedPath, keepPassedProgram } from './passed-programs.ts'
 import { isInPackage, type SourceFile } from './program-snapshot.ts'
 import type { savedResultSchema } from './saved-run-schemas.ts'
@@ -34,7 +34,10 @@ export function readSavedPass(workspace: Workspace, task: string): SourceFile[] 
 }
 
 /** The learner's files in a source map, which lacks Go files and files that have only types. */
-function listMappedSources(file: string, { sources, sourcesContent }: Bundle['sourceMap']): SourceFile[] {
+function listMappedSources(
+  file: string,
+  { sources, sourcesContent }: ScriptBundle['sourceMap'],
+): SourceFile[] {
   const isGenerated = ({ path, text }: SourceFile) =>
     /^([\w-]+:|<)/.test(path) || text.endsWith('__exported(program)')
   const isMain = ({ path }: SourceFile) => Number(path === basename(file))

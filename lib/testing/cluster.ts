@@ -11,8 +11,8 @@ import {
   type LiveAction,
   requireNumber,
 } from '../rules/scenarios/live-plan.ts'
-import { bundleProgram } from '../runtime/build/bundle.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
+import { bundleProgram } from '../runtime/kinds/bundle.ts'
+import type { Bundle } from '../runtime/program/bundle.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../simulator/trace/event.ts'
 import { observesReplicas, type Plan, type PlannedOperation } from '../simulator/trace/plan.ts'

@@ -3,9 +3,7 @@
 import { groupBy } from '../common/collections.ts'
 import { formatNumber, formatTime, formatTimeClause, pluralize } from '../common/format.ts'
 import { UserError } from '../common/user-error.ts'
-import { isGoProgram } from '../runtime/program/go-code.ts'
-import { isStdioProgram } from '../runtime/program/script.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
+import type { Bundle } from '../runtime/program/bundle.ts'
 import type { CapName } from '../simulator/trace/event.ts'
 import {
   defaultCaps,
@@ -57,9 +55,9 @@ function isFullMesh(shape: (count: number) => Topology): boolean {
  * Throws a UserError if the plan has more stdin/stdout nodes than the sandbox supports.
  * A stdin/stdout node parses its own copy of every node ID and of the topology, which takes quadratic memory.
  */
-export function requireProgramFits({ code }: Bundle, { nodes }: Plan): void {
-  if (!isStdioProgram(code)) return
-  const [kind, limit] = isGoProgram(code) ? ['Go', maxGoNodes] : ['stdin/stdout', maxSmallClusterNodes]
+export function requireProgramFits(bundle: Bundle, { nodes }: Plan): void {
+  if (bundle.kind === 'node-api') return
+  const [kind, limit] = bundle.kind === 'go' ? ['Go', maxGoNodes] : ['stdin/stdout', maxSmallClusterNodes]
   if (nodes.length > limit)
     throw new UserError(
       'cluster-too-large',
@@ -114,7 +112,7 @@ export function findLimitError({ plan, events, end }: Trace): UserError | undefi
 }
 
 /** Returns undefined if every node has room for more log lines. */
-export function describeDroppedLogs({ plan, events }: Trace, { code }: Bundle): string | undefined {
+export function describeDroppedLogs({ plan, events }: Trace, { kind }: Bundle): string | undefined {
   const logs = events.filter((event) => event.kind === 'log')
   const advice = "Log less, or read the nodes' state with cluster.request()."
   const { logLines } = { ...defaultCaps, ...plan.caps }
@@ -124,7 +122,7 @@ export function describeDroppedLogs({ plan, events }: Trace, { code }: Bundle): 
       `cluster.trace keeps only the first ${formatNumber(logLines)} log lines, ` +
       `so it omits any that were logged after ${formatTime(last.at)}. ${advice}`
     )
-  if (!isStdioProgram(code)) return undefined
+  if (kind === 'node-api') return undefined
   const share = Math.ceil(maxStdioLogLines / plan.nodes.length)
   for (const [node, lines] of groupBy(logs, (log) => log.node))
     if (lines.length >= share)

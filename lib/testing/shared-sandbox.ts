@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { findPackageRoot } from '../course/track/root.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
+import type { Bundle } from '../runtime/program/bundle.ts'
 import type { LiveRun } from '../runtime/sandbox/live-run.ts'
 import { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import { isLargeCluster, type Plan } from '../simulator/trace/plan.ts'

@@ -12,7 +12,7 @@ import {
   journalPath,
   syncAndReadJournal,
 } from '../../lib/course/workspace/journal.ts'
-import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
+import { bundleProgram } from '../../lib/runtime/kinds/bundle.ts'
 import { contentError } from '../course/track/exercises.ts'
 import { createTempDir, track } from './workbench.ts'
 

@@ -1,7 +1,7 @@
 import { truncateSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
+import { bundleProgram } from '../../lib/runtime/kinds/bundle.ts'
 import { expectUsageError, gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath } from './workbench.ts'
 

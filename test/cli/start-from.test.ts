@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
-import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
+import { bundleProgram } from '../../lib/runtime/kinds/bundle.ts'
 import { expectUsageError, gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, solutionPath, track } from './workbench.ts'
 

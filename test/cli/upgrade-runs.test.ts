@@ -23,7 +23,12 @@ function openServices(cwd: string) {
 }
 
 describe.each(releases)('what %s saved', (release) => {
-  const parseStored = (name: string) => JSON.parse(readStored(release, 'runs', name))
+  const parseStored = (name: string) =>
+    JSON.parse(
+      readStored(release, 'runs', name)
+        .replace('"build":{"code":"// Node.js\\n', '"build":{"kind":"node-js","code":"')
+        .replace('"build":{"code"', '"build":{"kind":"node-api","code"'),
+    )
 
   it('is read whole, left as it is, and missing once edited', async () => {
     const { workspace } = await restoreWorkspace(release)
@@ -90,9 +95,9 @@ it("explains a missed star in the UI with the saved run, which its scenario woul
 it("saves a run with a checksum that doesn't depend on the package's version", async () => {
   const { workspace } = await restoreWorkspace('3.2.3')
   saveRun(workspace, 'a', { seed: 1 })
-  const checksum = createHash('sha256').update('{"format":1,"seed":1}').digest('hex')
+  const checksum = createHash('sha256').update('{"format":2,"seed":1}').digest('hex')
   expect(readFileSync(statePath(workspace, 'runs/a.json'), 'utf8')).toBe(
-    `{"checksum":"${checksum}","format":1,"seed":1}`,
+    `{"checksum":"${checksum}","format":2,"seed":1}`,
   )
 })
 
@@ -100,7 +105,7 @@ it('names a run of a newer format, and neither replaces nor prunes it', async ()
   const { cwd, workspace } = await restoreWorkspace('3.2.3')
   const path = statePath(workspace, 'runs/1.5-last.json')
   // Alone, this exceeds the folder's size limit.
-  const newer = JSON.stringify({ format: 2, padding: 'x'.repeat(8e6) })
+  const newer = JSON.stringify({ format: 3, padding: 'x'.repeat(8e6) })
   writeFileSync(path, newer)
   for (const command of ['replay 1.5', 'report 1.5'])
     expect(await expectUsageError(command, 'newer-format', cwd)).toContain(path)

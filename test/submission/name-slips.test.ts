@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { getDeclarationsPath } from '../../lib/course/track/root.ts'
-import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
+import { bundleProgram } from '../../lib/runtime/kinds/bundle.ts'
+import type { ScriptBundle } from '../../lib/runtime/program/bundle.ts'
 import { listNameSlips } from '../../lib/submission/compiler/name-slips.ts'
 import { type CompilerError, findCompiler, runCompiler } from '../../lib/submission/compiler/run-compiler.ts'
 import { readSources } from '../architecture/sources.ts'
@@ -119,7 +120,12 @@ const locate = (code: string) => join(folder, `${snippets.indexOf(code)}.ts`)
 async function findSlips(file: string, task = '1.1') {
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') throw new Error(bundled.error.message)
-  return listNameSlips(errors, bundled.bundle, task, readFileSync(getDeclarationsPath(), 'utf8'))
+  return listNameSlips(
+    errors,
+    bundled.bundle as ScriptBundle,
+    task,
+    readFileSync(getDeclarationsPath(), 'utf8'),
+  )
 }
 
 it.each(slips)('names the slip in %s', async (code, expected) => {

@@ -1,7 +1,7 @@
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import type { GradeOptions } from '../../lib/grading/grade/job.ts'
 import type { PlannedRun } from '../../lib/rules/grader/planned-runs.ts'
-import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
+import { bundleProgram } from '../../lib/runtime/kinds/bundle.ts'
 
 /** Returns the result of the first run that doesn't pass, if any. Later runs and shrinking can't turn it into a pass. */
 export async function gradeUntilFailure(options: GradeOptions, runs: PlannedRun[]) {

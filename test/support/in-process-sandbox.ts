@@ -1,5 +1,5 @@
 import { type LazyList, toArray } from '../../lib/common/lazy-list.ts'
-import type { Bundle } from '../../lib/runtime/program/source-location.ts'
+import type { Bundle } from '../../lib/runtime/program/bundle.ts'
 import type { Sandbox, SandboxRunOptions } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
@@ -28,6 +28,7 @@ export function createInProcessSandbox(programs: { [name: string]: ProgramMain }
 
 export function createFakeBundle(file: string): Bundle {
   return {
+    kind: 'node-api',
     file,
     code: '',
     sourceMap: { file, version: 3, sources: [], sourcesContent: [], names: [], mappings: '', sourceRoot: '' },

@@ -6,7 +6,7 @@ import { selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { planRuns } from '../../rules/grader/planned-runs.ts'
-import { bundleProgram } from '../../runtime/build/bundle.ts'
+import { bundleProgram } from '../../runtime/kinds/bundle.ts'
 import { wilsonInterval } from '../../theory/statistics/wilson-interval.ts'
 import type { VerifyOptions } from './verify-programs.ts'
 

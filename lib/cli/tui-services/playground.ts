@@ -23,7 +23,7 @@ import { createPlaygroundPlan, preparePlanForPlayground } from '../../playground
 import { formatPath } from '../../render/format/text.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { addReplicaModel } from '../../rules/grader/replica-rules.ts'
-import { bundleProgram } from '../../runtime/build/bundle.ts'
+import { bundleProgram } from '../../runtime/kinds/bundle.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { PlaygroundServices, PlaygroundSetup } from '../../tui/kit/store/playground-services.ts'

@@ -173,8 +173,8 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       return (await gradeSubmission(runner, { task, file: program }, context, options)).report
     },
     async recordCode(file, trace, limit, number) {
-      const { bundleProgram } = await import('../../runtime/build/bundle.ts')
-      const { recordCode } = await import('../../runtime/recording/record-code.ts')
+      const { bundleProgram } = await import('../../runtime/kinds/bundle.ts')
+      const { recordCode } = await import('../../runtime/sandbox/record-code.ts')
       const bundled = await bundleProgram(file)
       // The program did build when it produced the trace.
       if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
+import type { Language } from '../../common/language.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
-import type { Language } from './languages.ts'
 import { allTasks, loadTrack } from './load.ts'
 import { readExerciseFile } from './root.ts'
 import type { Task } from './task.ts'

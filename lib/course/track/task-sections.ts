@@ -1,5 +1,5 @@
+import type { Language } from '../../common/language.ts'
 import { adaptGoalToGo, readGoReference } from './go-notes.ts'
-import type { Language } from './languages.ts'
 import { writeLimitsSection } from './limits.ts'
 import { type Prediction, splitIdea } from './prediction.ts'
 import { readExerciseFile } from './root.ts'

@@ -1,4 +1,4 @@
-import type { Language } from '../track/languages.ts'
+import type { Language } from '../../common/language.ts'
 import { loadTrack } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
 import { addStubs } from './create.ts'

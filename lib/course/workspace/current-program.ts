@@ -4,9 +4,9 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { relative, resolve, sep } from 'node:path'
+import { getLanguage, type Language, languages } from '../../common/language.ts'
 import { maxSourceBytes } from '../../common/source-size.ts'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { getLanguage, type Language, languages } from '../track/languages.ts'
 import { isUntouchedStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { createNotAFileError, withDiskErrors } from './disk-error.ts'

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { isGoPackageFile } from '../../common/language.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { ignoreDiskError } from './disk-error.ts'
 
@@ -25,7 +26,7 @@ export function describeFolder(folder: string): string {
 
 /** The Go files in `folder` that declare `func main`. */
 export function findGoMainFiles(folder: string): string[] {
-  const sources = listPaths(folder).filter((file) => file.endsWith('.go') && !file.endsWith('_test.go'))
+  const sources = listPaths(folder).filter((file) => isGoPackageFile(file))
   const hasMain = (file: string): boolean => /^func main\(\)/m.test(readFileSync(file, 'utf8'))
   return ignoreDiskError(() => sources.filter(hasMain)) ?? []
 }

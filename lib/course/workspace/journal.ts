@@ -10,9 +10,9 @@ import {
   writeSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
+import { type Language, languages } from '../../common/language.ts'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import type { Rating } from '../study/practice-order.ts'
-import { type Language, languages } from '../track/languages.ts'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 import { type JournalFields, upgradeJournalEntry } from './upgrade-journal.ts'

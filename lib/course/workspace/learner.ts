@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
+import { getLanguage, type Language } from '../../common/language.ts'
 import { ignoreUserError, UserError } from '../../common/user-error.ts'
-import { getLanguage, type Language } from '../track/languages.ts'
 import type { Task } from '../track/task.ts'
 import { findProgramFile, hasBothLanguages, nameProgram, readEditTime } from './current-program.ts'
 import { locateWorkspace } from './find.ts'

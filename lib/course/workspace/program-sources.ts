@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { isGoFile, isGoPackageFile } from '../../common/language.ts'
 import { maxSourceBytes } from '../../common/source-size.ts'
 import { getImportBase, isRelativeImport, listImportPaths } from './import-paths.ts'
 import { listAncestors, resolveLinks } from './paths.ts'
@@ -17,7 +18,7 @@ function listDependencies(file: string): string[] {
     // Reading a pipe could block forever.
     const stats = statSync(file, { throwIfNoEntry: false })
     if (!stats?.isFile() || stats.size > maxSourceBytes) return []
-    if (file.endsWith('.go')) return listGoDependencies(file)
+    if (isGoFile(file)) return listGoDependencies(file)
     if (!/\.[cm]?[jt]sx?$/i.test(file)) return []
     const folder = getImportBase(file)
     return listImportPaths(readFileSync(file, 'utf8')).flatMap((name) => listImportCandidates(name, folder))
@@ -64,6 +65,6 @@ function listGoDependencies(file: string): string[] {
 
 function listGoFiles(folder: string): string[] {
   return readdirSync(folder)
-    .filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
+    .filter((name) => isGoPackageFile(name))
     .map((name) => join(folder, name))
 }

@@ -1,7 +1,7 @@
 import { constants, copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { getLanguage, type Language } from '../../common/language.ts'
 import { ignoreUserError } from '../../common/user-error.ts'
-import { getLanguage, type Language } from '../track/languages.ts'
 import { loadTrack } from '../track/load.ts'
 import { readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'

@@ -6,13 +6,13 @@ import type { Task } from '../track/task.ts'
 import { findTaskFileLanguage } from './current-program.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { isFolder, resolveLinks } from './paths.ts'
-import { upgradeRun } from './upgrade-run.ts'
+import { computeChecksum, upgradeRun } from './upgrade-run.ts'
 import { readVersionedFile } from './versioned-file.ts'
 import { cachePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
 /** Raise this when a saved run's fields change, and convert the previous format in `upgradeRun`. */
-const format = 1
+const format = 2
 
 /**
  * Saves `data` to `.workbench/runs/<id>.json` and deletes the oldest runs beyond `maxRuns` or `maxBytes`. Throws a
@@ -71,11 +71,6 @@ export function listRunIds(workspace: Workspace): string[] {
   const folder = cachePath(workspace, 'runs')
   const names = isFolder(folder) ? withDiskErrors(folder, () => readdirSync(folder)) : []
   return names.flatMap((name) => /^(.+)\.json$/.exec(name)?.[1] ?? [])
-}
-
-/** Detects edits, because a schema can't tell whether an edited plan is still one that the task's checks can evaluate. */
-function computeChecksum(fields: object): string {
-  return createHash('sha256').update(JSON.stringify(fields)).digest('hex')
 }
 
 const maxRuns = 200

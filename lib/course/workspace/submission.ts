@@ -1,6 +1,6 @@
 import { dirname, join, resolve } from 'node:path'
+import { getLanguage } from '../../common/language.ts'
 import { UserError } from '../../common/user-error.ts'
-import { getLanguage } from '../track/languages.ts'
 import { findPackageRoot } from '../track/root.ts'
 import type { Task } from '../track/task.ts'
 import {

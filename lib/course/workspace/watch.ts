@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
-import { getLanguage } from '../track/languages.ts'
+import { getLanguage } from '../../common/language.ts'
 import { allTasks, loadTrack } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
 import { findProgramFile, isEdited, listProgramFiles } from './current-program.ts'

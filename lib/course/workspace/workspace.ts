@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import type { Language } from '../../common/language.ts'
 import { UserError } from '../../common/user-error.ts'
-import { getGoFolderName, goModuleFolder, type Language } from '../track/languages.ts'
+import { getGoFolderName, goModuleFolder } from '../track/languages.ts'
 import type { Task } from '../track/task.ts'
 
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */

@@ -1,6 +1,6 @@
 import { Run } from '../../rules/checks/run.ts'
 import type { ConflictMode } from '../../rules/checks/store/versions.ts'
-import { bundleProgram } from '../../runtime/build/bundle.ts'
+import { bundleProgram } from '../../runtime/kinds/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { keyDoesNotExist } from '../../simulator/cluster/observer.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'

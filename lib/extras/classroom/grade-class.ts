@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, totalmem } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
 import pMap from 'p-map'
+import { isGoFile } from '../../common/language.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
@@ -176,7 +177,7 @@ async function gradeProgram(
     const loaded = new Set([file, ...result.inputs])
     const isInput = (other: SubmittedFile) =>
       loaded.has(relative(root, other.file)) ||
-      (file.endsWith('.go') && other.root === root && goModuleFile.test(other.name))
+      (isGoFile(file) && other.root === root && goModuleFile.test(other.name))
     const inputs = new Set([program.path, ...learner.files.filter(isInput).map((input) => input.path)])
     return {
       // A failed build may have stopped before it loaded every file.
@@ -226,7 +227,7 @@ function describeRefusal(result: Exclude<WorkerResult, { kind: 'graded' }>, path
       return `${path} needs Go modules that aren't available. If they're public, run \`go mod download ${modules}\` and grade again with a network, so that sum.golang.org can verify them.`
     }
     case 'missing-file': {
-      const examples = path.endsWith('.go') ? ', such as go.mod or go.sum' : ''
+      const examples = isGoFile(path) ? ', such as go.mod or go.sum' : ''
       return `${path} needs a file that may not have been uploaded${examples}: ${result.detail}`
     }
     case 'needs-go':

@@ -3,6 +3,7 @@ import { mkdtempSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import path from 'node:path'
+import { isGoFile } from '../../common/language.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
@@ -52,7 +53,7 @@ export class WorkerLauncher {
 
   async run({ task, seed, root, file, displayPath }: WorkerInput): Promise<WorkerResult> {
     const { isolation, tempFolder } = this.#options
-    const go = file.endsWith('.go') ? await this.#prepareGo(path.join(root, file), root) : undefined
+    const go = isGoFile(file) ? await this.#prepareGo(path.join(root, file), root) : undefined
     // Any learner can submit a Go file, so a machine without Go must not fail the whole run.
     if (go instanceof Error) return { kind: 'needs-go', detail: go.message.split('\n')[0] ?? '' }
     const { memoryMb, diskMb, outputMb } = submissionBudget

@@ -2,7 +2,6 @@
 // gossip forever, as with `time.After` in a `select`. So they can in a node that notes the time of its last input.
 
 import type { Run } from '../../rules/checks/run.ts'
-import { isGoProgram } from '../../runtime/program/go-code.ts'
 import { listReadRequests, type Plan, type PlannedOperation } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, type FailedCheck, type FailingRun, isConvergenceRule } from './evaluate.ts'
@@ -64,7 +63,7 @@ export async function dependsOnClockOfReads(
   subject: ProgramUnderTest,
   { check, failingRun: { run } }: FailedCheck,
 ): Promise<boolean> {
-  if (!isGoProgram(subject.program.code) || run.plan.observe === undefined) return false
+  if (subject.program.kind !== 'go' || run.plan.observe === undefined) return false
   for (const readSkewMs of [-1, 1]) {
     const skewed = await createRerun(subject)({ ...run.plan, readSkewMs })
     if (skewed.trace.end.kind === 'finished' && evaluateCheck(check, skewed).kind === 'holds') return true

@@ -6,6 +6,7 @@ import { runIdForPlan } from '../../report/run-id.ts'
 import { addSlipToReport, mayHaveSlip } from '../../report/slip.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import { Run } from '../../rules/checks/run.ts'
+import { getKind } from '../../runtime/kinds/bundle.ts'
 import type { RecordedCode } from '../../runtime/program/code-recording.ts'
 import type { GradingJob } from './job.ts'
 import { amendReport, type GradeResult } from './result.ts'
@@ -43,7 +44,7 @@ async function explainCheck(
   const { explainFailure, getRecordingLimit } = await import('../../analysis/explain/explain.ts')
   let recording: RecordedCode | undefined
   if (bundle && sandbox.record) {
-    const { recordCode } = await import('../../runtime/recording/record-code.ts')
+    const { recordCode } = await import('../../runtime/sandbox/record-code.ts')
     const recorded = await recordCode(sandbox, bundle, run.trace, {
       auditsWrites: true,
       ...getRecordingLimit(check),
@@ -67,7 +68,7 @@ async function addMessageSlip(
   run: Run,
 ) {
   const { findMessageSlip } = await import('../../analysis/explain/stray-messages.ts')
-  const bundled = result.bundle?.sourceMap.sourcesContent ?? []
+  const bundled = result.bundle ? [...getKind(result.bundle).listSources(result.bundle).values()] : []
   const isUnbundledSource = bundled.length === 0 && /\.(go|py|rb|[cm]?[jt]s)$/i.test(file)
   const sources = isUnbundledSource ? [await readFile(file, 'utf8').catch(() => '')] : bundled
   return { ...result, report: addSlipToReport(result.report, findMessageSlip(run, check, sources)) }

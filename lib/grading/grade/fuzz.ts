@@ -1,7 +1,7 @@
 import { selectExecution } from '../../rules/grader/execution.ts'
 import type { Scenario } from '../../rules/grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../../rules/grader/planned-runs.ts'
-import { bundleProgram } from '../../runtime/build/bundle.ts'
+import { bundleProgram } from '../../runtime/kinds/bundle.ts'
 import { hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { type ConfirmedRun, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
 import { addRun, createTally } from '../evaluate/tally.ts'

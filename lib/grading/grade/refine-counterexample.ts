@@ -2,7 +2,7 @@
 
 import { explainExit } from '../../report/fatal-error.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
-import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { Bundle } from '../../runtime/program/bundle.ts'
 import { buildFailedResult, type FailedCheck, type FailingRun } from '../evaluate/evaluate.ts'
 import { bundleSolution } from '../evaluate/fairness.ts'
 import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'

@@ -1,5 +1,4 @@
 import { hasRealmMark, markRealms, type RealmMark } from '../../runtime/program/global-state.ts'
-import { nodeJsHeader } from '../../runtime/program/script.ts'
 import { listReadRequests, type Plan } from '../../simulator/trace/plan.ts'
 import { runAndCheck } from '../evaluate/run-and-check.ts'
 import type { GradingJob } from './job.ts'
@@ -10,7 +9,7 @@ export async function needsSharedGlobals(job: GradingJob, { tally, failure }: Ju
   if (job.bundled.kind !== 'built') return false
   const { bundle } = job.bundled
   // A Node.js program runs in sloppy mode, where any assignment can create a global.
-  if (!hasRealmMark(bundle.code, 'separate') && !bundle.code.startsWith(nodeJsHeader)) return false
+  if (!hasRealmMark(bundle.code, 'separate') && bundle.kind !== 'node-js') return false
   const violation = !tally.fatalRun && failure?.kind === 'violation' ? failure : undefined
   const failed = tally.fatalRun ?? violation?.failingRun.run
   // A run that hung or hit a limit would take too long to repeat.

@@ -9,7 +9,7 @@ import { getExitReason } from '../../report/exit-reason.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { Debrief, DebriefContext, PassedPrograms, PlanBuilder } from '../../rules/grader/lesson.ts'
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
-import type { BundleResult } from '../../runtime/program/source-location.ts'
+import type { BundleResult } from '../../runtime/program/bundle.ts'
 import type { GradingContext } from '../evaluate/fairness.ts'
 import { runEarlierProgram, runOurProgram, runProgram } from './programs.ts'
 

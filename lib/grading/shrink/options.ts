@@ -1,5 +1,5 @@
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
-import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { Bundle } from '../../runtime/program/bundle.ts'
 import type { FailedCheck, FailingRun } from '../evaluate/evaluate.ts'
 import type { GradingContext } from '../evaluate/fairness.ts'
 

@@ -2,8 +2,8 @@ import { explainFailure } from '../../analysis/explain/explain.ts'
 import type { Explanation } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
 import { Run } from '../../rules/checks/run.ts'
+import type { Bundle } from '../../runtime/program/bundle.ts'
 import type { CodeRecording } from '../../runtime/program/code-recording.ts'
-import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 
@@ -15,7 +15,7 @@ export async function recordAttack(
   bundle: Bundle,
   trace: Trace,
 ): Promise<CodeRecording> {
-  const { recordCode } = await import('../../runtime/recording/record-code.ts')
+  const { recordCode } = await import('../../runtime/sandbox/record-code.ts')
   return recordCode(sandbox, bundle, trace, { auditsWrites: true, maxEvents })
 }
 

@@ -1,4 +1,4 @@
-import { type Language, languageNames } from '../../course/track/languages.ts'
+import { type Language, languageNames } from '../../common/language.ts'
 import type { Track } from '../../course/track/load.ts'
 import { isOptional, type Task } from '../../course/track/task.ts'
 import type { Setback } from '../../course/workspace/progress.ts'

@@ -1,6 +1,6 @@
 import { formatDuration, pluralize } from '../../common/format.ts'
+import { languageNames } from '../../common/language.ts'
 import { sanitize } from '../../common/sanitize.ts'
-import { languageNames } from '../../course/track/languages.ts'
 import type { EarlyVerdict, GradingStage } from '../../report/grade-event.ts'
 import type { Report, Verdict } from '../../report/report.ts'
 import type { Tone } from '../format/paint.ts'

@@ -1,4 +1,4 @@
-import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { Bundle } from '../../runtime/program/bundle.ts'
 import type { ProgramRunner, SandboxRunOptions } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'

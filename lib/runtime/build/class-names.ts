@@ -1,7 +1,7 @@
 // esbuild renames a class that refers to itself, or whose name is taken. A program sees that in `constructor.name`, and so
 // do our errors. esbuild's `keepNames` would wrap every function too, which the code recorder would have to see through.
 import { SourceMap } from 'node:module'
-import type { Bundle } from '../program/source-location.ts'
+import type { ScriptBundle } from '../program/bundle.ts'
 
 /** The first line of a class: either `var Entry = class _Entry {` or `class Entry2 {`. */
 const classHeader =
@@ -11,7 +11,7 @@ const renaming =
   / static \{ if \(this\.name === "[\w$]+"\) Object\.defineProperty\(this, "name", \{ value: "[\w$]+" \}\); \}$/gm
 
 /** Gives each class the name that it has in the source. It only appends to lines, so the source map still matches. */
-export function restoreClassNames(bundle: Bundle): string {
+export function restoreClassNames(bundle: ScriptBundle): string {
   if (!/\bclass _|\d = class |\bclass [\w$]+\d /.test(bundle.code)) return bundle.code
   const map = new SourceMap(bundle.sourceMap)
   const restore = (text: string, line: number): string => {

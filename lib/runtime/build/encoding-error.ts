@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
-import type { BuildError } from '../program/source-location.ts'
+import type { BuildError } from '../program/bundle.ts'
 
 /** Explains a failed build if `file` is in UTF-16, for which compilers only report an unexpected byte. */
 export async function findEncodingError(file: string): Promise<BuildError | undefined> {

@@ -8,17 +8,12 @@ import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { spawn } from 'cross-spawn'
 import { assertGoVersion, goInstallAdvice } from '../../common/go-version.ts'
+import { isGoPackageFile } from '../../common/language.ts'
 import { UserError } from '../../common/user-error.ts'
 import { findExecutable } from '../process/find-executable.ts'
 import { getGroupId, killGroupsSync, spawnGroup } from '../process/process-group.ts'
-import { encodeGoProgram } from '../program/go-code.ts'
-import {
-  type BuildError,
-  type BundleResult,
-  emptySourceMap,
-  formatLocation,
-  readCodeFrame,
-} from '../program/source-location.ts'
+import type { BuildError, BundleResult, GoBundle } from '../program/bundle.ts'
+import { formatLocation, readCodeFrame } from '../program/source-location.ts'
 import { findEncodingError } from './encoding-error.ts'
 import { writeGoOverlay } from './go-overlay.ts'
 
@@ -32,14 +27,17 @@ const notOnPath = 'GO_NOT_ON_PATH'
  * Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. Throws a UserError if
  * Go is missing or too old, or if a download fails, because that says nothing about the program.
  */
-export async function buildGo(file: string): Promise<BundleResult> {
+export async function buildGo(file: string): Promise<BundleResult<GoBundle>> {
   const folder = path.dirname(file)
   try {
     const settings = await readGoSettings(folder)
     const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
     const output = path.join(settings.GOCACHE, 'gossip-workbench', name)
-    const code = await compileWasm(await findBuildTarget(file), folder, output, settings)
-    return toBundleResult(file, code, findModuleRoot(folder))
+    const compiled = await compileWasm(await findBuildTarget(file), folder, output, settings)
+    return {
+      kind: 'built',
+      bundle: { kind: 'go', file, ...compiled, sourceRoot: findModuleRoot(folder) || folder },
+    }
   } catch (error) {
     return { kind: 'build-error', error: await toBuildError(error, file) }
   }
@@ -74,7 +72,7 @@ export async function compileWasm(
   output: string,
   settings: GoSettings,
   env: object = wasmTarget,
-): Promise<string> {
+): Promise<Pick<GoBundle, 'code' | 'glue'>> {
   // Go's own interface between WebAssembly and JavaScript must come from the version that builds the program.
   const script = path.join(settings.GOROOT, 'lib/wasm/wasm_exec.js')
   if (!existsSync(script))
@@ -94,15 +92,10 @@ export async function compileWasm(
     await go(['build', '-o', built, skipVcs, ...flags, target], cwd, env)
     const wasm = await readFile(built)
     await rename(built, output)
-    return encodeGoProgram(wasm, await readFile(script, 'utf8'))
+    return { code: wasm.toString('base64'), glue: await readFile(script, 'utf8') }
   } finally {
     await rm(scratch, { recursive: true, force: true })
   }
-}
-
-/** Stack frames below `sourceRoot` count as the learner's code. */
-export function toBundleResult(file: string, code: string, sourceRoot: string): BundleResult {
-  return { kind: 'built', bundle: { file, code, sourceMap: { ...emptySourceMap, sourceRoot } } }
 }
 
 type NativeBuildOptions = { detectsRaces: boolean; onExit(cleanUp: () => void): void }
@@ -230,7 +223,7 @@ export async function findPrograms(folder: string): Promise<string[]> {
   const names = (await readdir(folder, { withFileTypes: true }))
     .filter((entry) => !entry.isDirectory())
     .map(({ name }) => name)
-    .filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
+    .filter((name) => isGoPackageFile(name))
   const sources = await Promise.all(names.map((name) => readFile(path.join(folder, name), 'utf8')))
   return names.filter((_, index) => /^func main\(\)/m.test(sources[index] ?? ''))
 }

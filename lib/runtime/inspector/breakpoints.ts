@@ -1,7 +1,7 @@
 import { type Debugger, Session } from 'node:inspector'
 import { SourceMap } from 'node:module'
+import type { ScriptBundle } from '../program/bundle.ts'
 import { programScriptName, realmScriptName } from '../program/script-names.ts'
-import type { Bundle } from '../program/source-location.ts'
 
 const callName = '__workbenchCall'
 
@@ -45,7 +45,7 @@ export class BreakpointControl {
   }
 
   /** Stops once, at whichever line of the learner's files runs next. `Debugger.pause` would stop in the simulator. */
-  pauseAtNextLine({ code, sourceMap }: Bundle): void {
+  pauseAtNextLine({ code, sourceMap }: ScriptBundle): void {
     const session = this.#session
     let scriptId = ''
     session.on('Debugger.scriptParsed', ({ params }) => {

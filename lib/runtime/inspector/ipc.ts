@@ -1,10 +1,10 @@
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Bundle } from '../program/source-location.ts'
+import type { ScriptBundle } from '../program/bundle.ts'
 import type { RunnerCall } from '../sandbox/ipc.ts'
 
 /** The input of the inspector process. */
 export type InspectorJob = {
-  bundle: Bundle
+  bundle: ScriptBundle
   plan: Plan
   /** How many times a node starts or restarts during the run. */
   incarnations: number

@@ -8,7 +8,7 @@ import type { NodeProgram } from '../../simulator/cluster/program.ts'
 import type { Recorder } from '../../simulator/cluster/recorder.ts'
 import { Simulation } from '../../simulator/cluster/simulate.ts'
 import { escapeLineSeparators } from '../../simulator/protocol/parse-line.ts'
-import type { Bundle } from '../program/source-location.ts'
+import type { ScriptBundle } from '../program/bundle.ts'
 import { RealmPool } from '../runner/realm-pool.ts'
 import { RealmProgram } from '../runner/realm-program.ts'
 import type { RunnerCall } from '../sandbox/ipc.ts'
@@ -19,7 +19,7 @@ import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 
 const job = JSON.parse(readFileSync(0, 'utf8')) as InspectorJob
 const bundle = toDebuggableBundle(job.bundle)
-const program = new RealmProgram(bundle.code, new RealmPool(), { lineOffset: 0 })
+const program = new RealmProgram(bundle, new RealmPool(), { lineOffset: 0 })
 const breakpoints = new BreakpointControl()
 let hasAttached = false
 /** Whether the debugger may stop in the code that is running. */
@@ -102,7 +102,7 @@ breakpoints.run({ canPause: false }, () =>
 finish()
 
 /** Embeds a source map that leads a debugger to the learner's files. Compile the result with no line offset. */
-function toDebuggableBundle({ file, code, sourceMap }: Bundle): Bundle {
+function toDebuggableBundle({ kind, file, code, sourceMap }: ScriptBundle): ScriptBundle {
   const sources = sourceMap.sources.map((source) => {
     const resolved = path.resolve(path.dirname(file), source)
     // The bundler also generates modules, such as the entry point of a program that reads stdin.
@@ -112,6 +112,7 @@ function toDebuggableBundle({ file, code, sourceMap }: Bundle): Bundle {
   const map = { ...sourceMap, sources, mappings: `;${sourceMap.mappings}` }
   const mapUrl = `data:application/json;base64,${Buffer.from(JSON.stringify(map)).toString('base64')}`
   return {
+    kind,
     file,
     code: `${code}\n//# sourceMappingURL=${mapUrl}`,
     sourceMap: map,

@@ -2,8 +2,8 @@
 // undoes its changes, so a bundle whose code could make any is marked, and gets a realm per node from the start.
 // A false alarm costs only time, so this searches esbuild's regular output instead of loading a parser for every build.
 
+import type { ScriptBundle } from './bundle.ts'
 import { unsupportedGlobalNames } from './node-js-names.ts'
-import { nodeJsHeader } from './script.ts'
 import { findPackageName } from './unsupported.ts'
 
 /** A bundle's last line may say whether its nodes get `separate` realms, or a `shared` one even if they modify it. */
@@ -48,10 +48,10 @@ const harmlessPrefix =
 const harmlessSuffix = /^(: | \w| [=!]==|[\w, ]*\} = )/
 
 /** Whether the learner's own code does more with a global or a built-in than call it or read a constant. */
-export function mayKeepGlobalState(code: string): boolean {
+export function mayKeepGlobalState({ kind, code }: Pick<ScriptBundle, 'kind' | 'code'>): boolean {
   // A stdin/stdout node has its own console.
   const isShared = (name: string): boolean =>
-    sharedNames.has(name) && !(name === 'console' && code.startsWith(nodeJsHeader))
+    sharedNames.has(name) && !(name === 'console' && kind === 'node-js')
   const ownCode = selectOwnCode(code)
     .replace(/\["(\w+)"\]/g, '.$1')
     .replace(stringLiteral, '""')
@@ -71,7 +71,7 @@ export function mayKeepGlobalState(code: string): boolean {
 
 /** Drops esbuild's helpers, which come first, and packages. A comment with its path precedes each file. */
 function selectOwnCode(code: string): string {
-  const [, ...files] = code.replace(nodeJsHeader, '').split(/^ *\/\/ /m)
+  const [, ...files] = code.split(/^ *\/\/ /m)
   return files
     .filter((file) => findPackageName(file.split('\n', 1)[0] ?? '') === undefined)
     .map((file) => file.replace(/.*/, ''))

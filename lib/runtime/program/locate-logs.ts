@@ -1,17 +1,19 @@
 import path from 'node:path'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
+import type { ScriptBundle } from './bundle.ts'
+import { locateScriptFrames } from './script-frames.ts'
 import { programScriptName, realmScriptName } from './script-names.ts'
-import { type Bundle, formatFrame, parseStackLocations } from './source-location.ts'
+import { formatFrame } from './source-location.ts'
 
 /** One line of a V8 stack trace, without the "{" or "," that `util.inspect` may append. */
 const framePattern = /(\n +at )(.{0,400}(?::\d+:\d+\)?|<anonymous>\)?|\(index \d+\)))(?=( \{|,)?$)/gm
 
 /** Maps each log's call site, and any stack trace in its text, from the bundle to the learner's files. */
-export function locateLogs(events: TraceEvent[], bundle: Bundle): void {
+export function locateLogs(events: TraceEvent[], bundle: ScriptBundle): void {
   // A long run logs from the same few lines many times.
-  const cache = new Map<string, ReturnType<typeof parseStackLocations>>()
+  const cache = new Map<string, ReturnType<typeof locateScriptFrames>>()
   const locate = (frame: string) => {
-    if (!cache.has(frame)) cache.set(frame, parseStackLocations(`at ${frame}`, bundle))
+    if (!cache.has(frame)) cache.set(frame, locateScriptFrames(`at ${frame}`, bundle))
     return cache.get(frame)?.[0]
   }
   for (const event of events) {

@@ -1,8 +1,6 @@
 import type { Node } from 'acorn'
 import { ancestor } from 'acorn-walk'
-import { isGoProgram } from './go-code.ts'
 import { parseBundle } from './parse-bundle.ts'
-import { nodeJsHeader } from './script.ts'
 import { programScriptName } from './script-names.ts'
 import { applyEdits } from './syntax-tree.ts'
 
@@ -18,12 +16,10 @@ type Loop = { start: number; node: Node & { body: Node } }
  * stack is empty (after a V8 crash, say), all loops are guarded. Returns undefined if there is no loop to guard.
  */
 export function insertLoopGuards(code: string, stack: string): string | undefined {
-  const header = code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
-  const source = code.slice(header.length)
   const lines = [...stack.matchAll(new RegExp(`${programScriptName}:(\\d+)`, 'g'))].map(([, line]) =>
     Number(line),
   )
-  const loops = isGoProgram(code) ? [] : findLoops(source)
+  const loops = findLoops(code)
   const isSuspect = ({ node: { loc } }: Loop) =>
     lines.length === 0 || lines.some((line) => loc && loc.start.line <= line && line <= loc.end.line)
   if (!loops.some(isSuspect)) return undefined
@@ -41,7 +37,7 @@ export function insertLoopGuards(code: string, stack: string): string | undefine
       { start: end, text: '}' },
     ]
   })
-  return `${header}var __iterations = 0;${applyEdits(source, insertions)}`
+  return `var __iterations = 0;${applyEdits(code, insertions)}`
 }
 
 /** Outer loops come before those inside them. */

@@ -1,4 +1,5 @@
-import type { DiscardedReply, RecordedCall, TimerAction } from './code-recording.ts'
+import type { Executable } from './bundle.ts'
+import type { DiscardedReply, RecordedCall, RecordedCode, TimerAction } from './code-recording.ts'
 
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
@@ -80,3 +81,14 @@ export type ProbedCall = Pick<RecordedCall, 'node' | 'at' | 'activity' | 'eventI
 }
 
 export type SiteVisit = { site: number; order: number; value: string | null }
+
+/** `auditsWrites` adds `locals` to the calls, and `line` to their changes. `stubs` are the versions of the task's stub. */
+export type RecordingOptions = { auditsWrites: boolean; stubs: string[] }
+
+/** The program to run, and a function that turns the runner's report into source lines. */
+export type PreparedRecording = {
+  program: Executable
+  resolve(
+    calls: ProbedCall[],
+  ): Pick<RecordedCode, 'sources' | 'outlines' | 'tagged'> & { calls: RecordedCall[] }
+}

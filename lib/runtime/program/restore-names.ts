@@ -1,4 +1,5 @@
-import { type Bundle, decodeSourceMap } from './source-location.ts'
+import type { ScriptBundle } from './bundle.ts'
+import { decodeSourceMap } from './script-frames.ts'
 
 /** The parts of V8's messages that quote code. Anywhere else, a word such as `n2` is data. */
 const quotedCode = [
@@ -9,7 +10,7 @@ const quotedCode = [
 const numberedVariables = /(?<![\w$."])[A-Za-z_$][\w$]*\d(?![\w$])/g
 
 /** The bundler numbers a variable that shadows another, as in `items2`. This puts the learner's names back in an error. */
-export function restoreNames(error: string, bundle: Bundle): string {
+export function restoreNames(error: string, bundle: ScriptBundle): string {
   const pattern = quotedCode.find((other) => other.test(error))
   if (pattern === undefined) return error
   return error.replace(pattern, (code) =>
@@ -18,7 +19,7 @@ export function restoreNames(error: string, bundle: Bundle): string {
 }
 
 /** Keeps a name that stands for different ones in different scopes. */
-function findOriginalName(name: string, bundle: Bundle): string {
+function findOriginalName(name: string, bundle: ScriptBundle): string {
   const originals = new Set<string>()
   for (const [line, text] of bundle.code.split('\n').entries())
     for (const { 0: word, index } of text.matchAll(numberedVariables)) {

@@ -1,16 +1,12 @@
 import vm from 'node:vm'
-import { decodeGoProgram, goGlobalNames, isGoProgram } from './go-code.ts'
+import type { Executable } from './bundle.ts'
 import { injectedGlobalNames, unsupportedGlobalNames } from './node-js-names.ts'
 import { probeName } from './probe-api.ts'
 import { programScriptName } from './script-names.ts'
 
-/** Marks a bundle that needs the Node.js shim. */
-export const nodeJsHeader = '// Node.js\n'
-
-/** Whether the program speaks Maelstrom's protocol over stdin and stdout, instead of using the workbench's node API. */
-export function isStdioProgram(code: string): boolean {
-  return code.startsWith(nodeJsHeader) || isGoProgram(code)
-}
+/** The globals that wasm_exec.js needs. */
+const goGlobalNames =
+  'globalThis, fs, process, path, crypto, performance, Date, TextEncoder, TextDecoder, WebAssembly, console, setTimeout, clearTimeout'
 
 export type ScriptOptions = { isInstrumented?: boolean | undefined; lineOffset?: number }
 
@@ -19,15 +15,18 @@ export type ScriptOptions = { isInstrumented?: boolean | undefined; lineOffset?:
  * `Probe` to one. Throws V8's SyntaxError.
  */
 export function compileScript(
-  code: string,
+  program: Executable,
   { isInstrumented, lineOffset = -1 }: ScriptOptions = {},
 ): vm.Script {
-  if (isGoProgram(code))
-    return new vm.Script(`(({ ${goGlobalNames} }) => { ${decodeGoProgram(code).script} })`)
+  // The semicolon disables "use strict", which is illegal in a function with destructured parameters.
+  if (program.kind === 'go')
+    return new vm.Script(`(({ ${goGlobalNames} }) => { ;${program.glue}\nreturn globalThis.Go })`)
+  const { kind, code } = program
   // `lineOffset` cancels the wrapper's extra line, so that the source map still matches.
-  const wrapped = code.startsWith(nodeJsHeader)
-    ? `(({ ${listInjectedGlobals(code)} }) => (async () => { ${code}\n})())`
-    : `(function (__builtIn) { "use strict";\n${code}\nreturn __program })`
+  const wrapped =
+    kind === 'node-js'
+      ? `(({ ${listInjectedGlobals(code)} }) => (async () => {\n${code}\n})())`
+      : `(function (__builtIn) { "use strict";\n${code}\nreturn __program })`
   return new vm.Script(isInstrumented ? `(${probeName}) => ${wrapped}` : wrapped, {
     filename: programScriptName,
     lineOffset,

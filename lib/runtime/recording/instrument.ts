@@ -10,10 +10,9 @@ import type {
   Program,
 } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
+import type { ScriptBundle } from '../program/bundle.ts'
 import { parseBundle } from '../program/parse-bundle.ts'
 import { probeName as probe } from '../program/probe-api.ts'
-import { nodeJsHeader } from '../program/script.ts'
-import type { Bundle } from '../program/source-location.ts'
 import { applyEdits, isLogicalAssignment, listNodes } from '../program/syntax-tree.ts'
 import { listBoundNames, listInputs } from './bindings.ts'
 import { reportContinuationLine } from './continuation-lines.ts'
@@ -37,12 +36,11 @@ type Draft = {
 }
 
 /** Inserts calls to the `Probe` into the learner's own files. Packages and the bundler's helpers are left alone. */
-export function instrument(bundle: Bundle, { auditsWrites = false } = {}): InstrumentedProgram {
-  const header = bundle.code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
-  const code = bundle.code.slice(header.length)
-  const table = createSiteTable(bundle, code, auditsWrites)
-  // Without the header, the bundler wraps the modules in a function.
-  const draft: Draft = { code, moduleDepth: header ? 0 : 1, insertions: [], writeCount: 0 }
+export function instrument(bundle: ScriptBundle, { auditsWrites = false } = {}): InstrumentedProgram {
+  const { kind, code } = bundle
+  const table = createSiteTable(bundle, auditsWrites)
+  // For the node API, the bundler wraps the modules in a function.
+  const draft: Draft = { code, moduleDepth: kind === 'node-api' ? 1 : 0, insertions: [], writeCount: 0 }
   const functions: InstrumentedProgram['functions'] = []
 
   fullAncestor(parseBundle(code), (node, _state, ancestors) => {
@@ -56,7 +54,7 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
   })
 
   draft.insertions.sort((a, b) => a.rank - b.rank)
-  return { ...table, code: header + applyEdits(code, draft.insertions), functions }
+  return { ...table, code: applyEdits(code, draft.insertions), functions }
 }
 
 type NodeEditor = ReturnType<typeof createNodeEditor>

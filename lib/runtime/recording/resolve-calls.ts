@@ -1,9 +1,9 @@
 import { groupBy } from '../../common/collections.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
+import type { ScriptBundle } from '../program/bundle.ts'
 import type { CodeLine, ExecutedLine, RecordedCall, VariableChange } from '../program/code-recording.ts'
 import { type ProbedCall, probeName, type SiteVisit } from '../program/probe-api.ts'
 import { restoreNames } from '../program/restore-names.ts'
-import type { Bundle } from '../program/source-location.ts'
 import type { InstrumentedProgram } from './instrument.ts'
 
 /** A node's variables: the formatted value at each path. A path is an array of names, as JSON. */
@@ -19,7 +19,7 @@ const probeCalls = new RegExp(String.raw`${probeName}\.\w+`, 'g')
 export function resolveCalls(
   calls: ProbedCall[],
   program: InstrumentedProgram,
-  bundle: Bundle,
+  bundle: ScriptBundle,
 ): RecordedCall[] {
   const { sites, localNames } = program
   const resolveLines = createLineResolver(program)

@@ -1,9 +1,9 @@
 import { SourceMap } from 'node:module'
 import path from 'node:path'
 import type { AnyNode, Identifier } from 'acorn'
+import type { ScriptBundle } from '../program/bundle.ts'
 import type { CodeLine } from '../program/code-recording.ts'
 import { probeName as probe } from '../program/probe-api.ts'
-import type { Bundle } from '../program/source-location.ts'
 
 /**
  * A `callback` is an arrow function's expression. An `operand` is a call that `&&`, `||` or `??` may skip, or the right
@@ -28,8 +28,8 @@ export type ProgramSites = {
 
 export type SiteTable = ReturnType<typeof createSiteTable>
 
-/** Numbers the sites: the places in the learner's files that instrumented code reports from. `code` has no header. */
-export function createSiteTable({ file: entryFile, sourceMap }: Bundle, code: string, auditsWrites: boolean) {
+/** Numbers the sites: the places in the learner's files that instrumented code reports from. */
+export function createSiteTable({ file: entryFile, code, sourceMap }: ScriptBundle, auditsWrites: boolean) {
   const map = new SourceMap(sourceMap)
   const files = new Map<string, string>()
   const sources: ProgramSites['sources'] = {}

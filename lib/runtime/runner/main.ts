@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import { createCutoffEnd, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import { isLargeCluster, maxSmallClusterNodes } from '../../simulator/trace/plan.ts'
+import type { Executable } from '../program/bundle.ts'
 import { hasRealmMark } from '../program/global-state.ts'
 import type { ProgramSettings, RunnerCommand, UnhandledRejection } from '../sandbox/ipc.ts'
 import { isOverBufferLimit, watchBuffers } from './buffers.ts'
@@ -18,7 +19,7 @@ const realms = new RealmPool()
 /** Cached by code, because shrinking alternates between the learner's program and the reference solution. */
 const programs = new Map<string, RealmProgram>()
 const maxCachedPrograms = 4
-let code = ''
+let executable: Executable = { kind: 'node-api', code: '' }
 let settings: ProgramSettings = {}
 let program: RealmProgram | undefined
 /** The current run's first unhandled rejection, which the listener at the end of this file sets. */
@@ -29,7 +30,7 @@ let openRun: { command: RunPlanCommand; program: RealmProgram } | undefined
 async function handleCommand(command: RunnerCommand): Promise<void> {
   switch (command.kind) {
     case 'program':
-      code = command.code
+      executable = command.program
       settings = command
       break
     case 'run':
@@ -43,14 +44,15 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
 }
 
 function loadProgram({ plan, watch, isInstrumented }: RunPlanCommand): RealmProgram {
+  const { kind, code } = executable
   // A program without any statement has the same code when it's instrumented. A cached program stays isolated, so
   // large clusters need an entry of their own.
-  const plainKey = isLargeCluster(plan) ? `large ${code}` : code
-  const key = isInstrumented ? `instrumented ${code}` : plainKey
+  const size = isLargeCluster(plan) ? 'large' : 'small'
+  const key = `${kind} ${isInstrumented ? 'instrumented' : size} ${code}`
   const cached = programs.get(key)
   if (cached) return cached
   const pool = watch === 'memory' ? new RealmPool(watchBuffers()) : realms
-  const loaded = new RealmProgram(code, pool, { ...settings, isInstrumented })
+  const loaded = new RealmProgram(executable, pool, { ...settings, isInstrumented })
   programs.set(key, loaded)
   for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)
   return loaded
@@ -61,7 +63,7 @@ function loadProgram({ plan, watch, isInstrumented }: RunPlanCommand): RealmProg
  * program modifies its realm, and without the second if it throws. See also ../program/global-state.ts.
  */
 async function runPlan(command: RunPlanCommand): Promise<void> {
-  const mustShare = hasRealmMark(code, 'shared')
+  const mustShare = hasRealmMark(executable.code, 'shared')
   const canIsolate = !isLargeCluster(command.plan) && !mustShare
   program = loadProgram(command)
   if (canIsolate && needsSeparateRealms(command)) program.isolateRealms()
@@ -92,7 +94,7 @@ async function runPlan(command: RunPlanCommand): Promise<void> {
 }
 
 function needsSeparateRealms({ watch }: RunPlanCommand): boolean {
-  return watch !== undefined || hasRealmMark(code, 'separate')
+  return watch !== undefined || hasRealmMark(executable.code, 'separate')
 }
 
 /** Ends a large run without any events, because its nodes may have shared state through their realm. */

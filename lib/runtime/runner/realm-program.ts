@@ -16,9 +16,9 @@ import { Simulation } from '../../simulator/cluster/simulate.ts'
 import { defaultJsonFactory } from '../../simulator/protocol/json-copy.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Executable } from '../program/bundle.ts'
 import { hasRealmMark } from '../program/global-state.ts'
-import { decodeGoProgram, isGoProgram } from '../program/go-code.ts'
-import { compileScript, isStdioProgram, type ScriptOptions } from '../program/script.ts'
+import { compileScript, type ScriptOptions } from '../program/script.ts'
 import { programScriptName, realmScriptName } from '../program/script-names.ts'
 import type { Environment, HostBridge, ProgramFactory as Script, StdioShim } from '../realm/bridge.ts'
 import { selectGoEnvironment } from '../realm/go-environment.ts'
@@ -59,6 +59,7 @@ function getShimScript(kind: StdioShim['kind']): vm.Script {
  */
 export class RealmProgram implements NodeProgram {
   readonly usesStdio: boolean
+  readonly hasOneWakeUp: boolean
   readonly #script: vm.Script
   /** Go programs only. */
   readonly #wasmModule: object | undefined
@@ -81,17 +82,18 @@ export class RealmProgram implements NodeProgram {
   #logWatcher: LogWatcher | undefined
 
   constructor(
-    code: string,
+    program: Executable,
     pool: RealmPool,
     { env = {}, isolatesNodes = false, ...scriptOptions }: ScriptOptions & ProgramSettings = {},
   ) {
     this.#isShared = !isolatesNodes
-    this.#reusesRealms = !isolatesNodes && !hasRealmMark(code, 'shared')
+    this.#reusesRealms = !isolatesNodes && !hasRealmMark(program.code, 'shared')
     this.#isInstrumented = scriptOptions.isInstrumented === true
-    this.#script = compileScript(code, scriptOptions)
-    const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
+    this.#script = compileScript(program, scriptOptions)
+    const wasm = program.kind === 'go' ? Buffer.from(program.code, 'base64') : undefined
     this.#wasmModule = wasm && compileWasmModule(wasm)
-    this.usesStdio = isStdioProgram(code)
+    this.usesStdio = program.kind !== 'node-api'
+    this.hasOneWakeUp = program.kind === 'go'
     this.#env = wasm ? selectGoEnvironment(wasm, env) : env
     this.#pool = pool
   }

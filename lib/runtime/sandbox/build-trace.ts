@@ -8,10 +8,11 @@ import {
   unhandledRejectionLabel,
 } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { isGoProgram, listGoFunctions } from '../program/go-code.ts'
+import { resolveStack } from '../kinds/bundle.ts'
+import type { Bundle, GoBundle } from '../program/bundle.ts'
+import { listGoFunctions } from '../program/go-frames.ts'
 import { locateLogs } from '../program/locate-logs.ts'
 import { restoreNames } from '../program/restore-names.ts'
-import { type Bundle, resolveStack } from '../program/source-location.ts'
 import { explainUnsupportedEnd } from '../program/unsupported.ts'
 import type { RunnerCall, WatchMode } from './ipc.ts'
 import { maxResidentBytes, memoryLimitBytes, memoryLimitMb } from './limits.ts'
@@ -52,7 +53,7 @@ export async function buildTrace(
       events.push({ kind: 'log', node: end.node, ...log, at: end.at, id: events.length })
   // The events that a live run has kept already have source locations.
   const wasResumed = earlierEvents.length > 0 && events[0] === earlierEvents[0]
-  locateLogs(wasResumed ? events.slice(earlierEvents.length) : events, bundle)
+  if (bundle.kind !== 'go') locateLogs(wasResumed ? events.slice(earlierEvents.length) : events, bundle)
   return { trace: { version: 1, plan, events, end }, work, runner: isReusable ? runner : undefined }
 }
 
@@ -79,8 +80,8 @@ async function diagnose(
       const stack = await runner.interrupt()
       if (result.call === undefined)
         throw createFailure(runner, `it stopped responding${stack === '' ? '' : `:\n${stack.trim()}`}`)
-      if (isGoProgram(context.bundle.code)) {
-        const goFunctions = await locateGoLoop(stack, context)
+      if (context.bundle.kind === 'go') {
+        const goFunctions = await locateGoLoop(stack, context.bundle, context.rerun)
         return { end: { ...createStuckEnd(result.call, { stack: '' }), goFunctions } }
       }
       const sampled = resolveStack(stack, context.bundle).location ? stack : (result.stack ?? '')
@@ -137,6 +138,7 @@ async function locateAllocation(
 async function locateInfiniteLoop(stack: string, call: RunnerCall, context: TraceContext): Promise<ExitSite> {
   const { bundle } = context
   const sampled = resolveStack(stack, bundle)
+  if (bundle.kind === 'go') return sampled
   const code = (await import('../program/loop-guards.ts')).insertLoopGuards(bundle.code, stack)
   if (code === undefined) return sampled
   const { result: guarded, runner } = await context.rerun('calls', { code })
@@ -150,13 +152,18 @@ async function locateInfiniteLoop(stack: string, call: RunnerCall, context: Trac
 }
 
 /** V8 prints only the ten innermost frames, which may all be a library's, so this may sample the run again. */
-async function locateGoLoop(stack: string, context: TraceContext, retries = 2): Promise<string[]> {
-  const functions = listGoFunctions(stack, context.bundle.code)
+async function locateGoLoop(
+  stack: string,
+  bundle: GoBundle,
+  rerun: WatchedRerun,
+  retries = 2,
+): Promise<string[]> {
+  const functions = listGoFunctions(stack, bundle)
   if (functions.length > 0 || stack === '' || retries === 0) return functions
-  const { result, runner } = await context.rerun('calls')
+  const { result, runner } = await rerun('calls')
   const next = result.kind === 'unresponsive' ? await runner.interrupt() : ''
   runner.kill()
-  return locateGoLoop(next, context, retries - 1)
+  return locateGoLoop(next, bundle, rerun, retries - 1)
 }
 
 const isSameCall = (a: RunnerCall | undefined, b: RunnerCall) => JSON.stringify(a) === JSON.stringify(b)
@@ -170,7 +177,7 @@ function createOutOfMemoryEnd({ node, during, at }: RunnerCall, site: ExitSite):
 }
 
 function applySourceMap(end: RunEnd, bundle: Bundle): RunEnd {
-  if (end.kind === 'threw')
+  if (end.kind === 'threw' && bundle.kind !== 'go')
     return { ...end, ...resolveStack(end.stack, bundle), error: restoreNames(end.error, bundle) }
   return 'stack' in end ? { ...end, ...resolveStack(end.stack, bundle) } : end
 }

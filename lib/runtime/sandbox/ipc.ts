@@ -1,6 +1,7 @@
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
+import type { Executable } from '../program/bundle.ts'
 import type { ProbedCall } from '../program/probe-api.ts'
 import type { Environment } from '../realm/bridge.ts'
 import type { BodyBlock } from './body-blocks.ts'
@@ -16,7 +17,7 @@ export type ProgramSettings = {
 
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
-  | ({ kind: 'program'; code: string } & ProgramSettings)
+  | ({ kind: 'program'; program: Executable } & ProgramSettings)
   /** With `isLive`, a run that finishes stays open until the next run, so that `extend` can continue it. */
   | {
       kind: 'run'

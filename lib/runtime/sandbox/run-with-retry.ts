@@ -2,8 +2,7 @@ import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { isLargeCluster, type Plan } from '../../simulator/trace/plan.ts'
 import { describeExit } from '../process/describe-exit.ts'
-import { isGoProgram } from '../program/go-code.ts'
-import type { Bundle } from '../program/source-location.ts'
+import type { Bundle, Executable } from '../program/bundle.ts'
 import { buildTrace, type TracedRun, type WatchedRerun } from './build-trace.ts'
 import type { RunnerAnswer, RunnerCommand, WatchMode } from './ipc.ts'
 import { stuckAfterMs } from './limits.ts'
@@ -37,13 +36,13 @@ export async function runWithRetry(
   const rerun: WatchedRerun = async (watch, { code = bundle.code, maxBytes } = {}) => {
     const runner = createRunner(watch)
     const watched = { ...request, runner, watch, maxBytes, live: undefined, heartbeatTimeoutMs: stuckAfterMs }
-    return { result: await runOnce(code, watched), runner }
+    return { result: await runOnce({ ...bundle, code }, watched), runner }
   }
   const context = { bundle, rerun, earlierEvents: request.live?.resume?.events ?? [] }
 
   // In a large cluster, one garbage collection can take `suspectAfterMs`, and filling the heap again takes too long.
   const isLarge = isLargeCluster(request.plan)
-  const first = await runOnce(bundle.code, {
+  const first = await runOnce(bundle, {
     ...request,
     heartbeatTimeoutMs: isLarge ? stuckAfterMs : suspectAfterMs,
   })
@@ -60,7 +59,7 @@ export async function runWithRetry(
 }
 
 /** Sends a program and a plan to a runner, and waits until the run ends, the runner exits, or the watchdog gives up. */
-export function runOnce(code: string, request: RunRequest & WatchdogOptions): Promise<RunnerResult> {
+export function runOnce(program: Executable, request: RunRequest & WatchdogOptions): Promise<RunnerResult> {
   const { runner, live } = request
   return new Promise((resolve) => {
     // Afterward, the runner may already be busy with another run.
@@ -69,7 +68,7 @@ export function runOnce(code: string, request: RunRequest & WatchdogOptions): Pr
       if (!isOver) runner.answer(value)
     }
     const reader = new OutputReader({ ...request, earlierEvents: live?.resume?.events, answer })
-    const watchdog = new Watchdog({ ...request, isGo: isGoProgram(code) }, reader, finish)
+    const watchdog = new Watchdog({ ...request, isGo: program.kind === 'go' }, reader, finish)
 
     function finish(status: RunnerStatus): void {
       if (isOver) return
@@ -85,7 +84,7 @@ export function runOnce(code: string, request: RunRequest & WatchdogOptions): Pr
       if (status) finish(status)
     }
     runner.onExit = (exit) => finish(classifyExit(exit))
-    runner.load(code)
+    runner.load(program)
     runner.send(toCommand(request))
   })
 }

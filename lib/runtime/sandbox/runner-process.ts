@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import type { Writable } from 'node:stream'
+import { type Executable, toExecutable } from '../program/bundle.ts'
 import {
   answerFd,
   type ProgramSettings,
@@ -82,10 +83,10 @@ export class RunnerProcess {
   }
 
   /** Sets the program for subsequent runs. */
-  load(code: string): void {
-    if (code === this.#code) return
-    this.#code = code
-    this.send({ kind: 'program', code, ...this.#settings })
+  load(program: Executable): void {
+    if (program.code === this.#code) return
+    this.#code = program.code
+    this.send({ kind: 'program', program: toExecutable(program), ...this.#settings })
   }
 
   send(command: RunnerCommand): void {

@@ -4,7 +4,7 @@ import PQueue from 'p-queue'
 import type { LazyList } from '../../common/lazy-list.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { Bundle } from '../program/source-location.ts'
+import type { Bundle, Executable } from '../program/bundle.ts'
 import type { TracedRun } from './build-trace.ts'
 import type { ProgramSettings, WatchMode } from './ipc.ts'
 import { stuckAfterMs } from './limits.ts'
@@ -114,13 +114,13 @@ export class Sandbox {
   }
 
   /** Runs instrumented code once, ahead of all queued runs. See `recordCode`. */
-  record(code: string, plan: Plan, recordsFrom?: number): Promise<RunnerResult> {
-    return this.#queue.add(() => this.#record(code, plan, recordsFrom), { priority: 1 })
+  record(program: Executable, plan: Plan, recordsFrom?: number): Promise<RunnerResult> {
+    return this.#queue.add(() => this.#record(program, plan, recordsFrom), { priority: 1 })
   }
 
-  async #record(code: string, plan: Plan, recordsFrom: number | undefined): Promise<RunnerResult> {
+  async #record(program: Executable, plan: Plan, recordsFrom: number | undefined): Promise<RunnerResult> {
     const runner = this.#idle.pop() ?? this.#createRunner()
-    const result = await runOnce(code, {
+    const result = await runOnce(program, {
       runner,
       plan,
       isInstrumented: true,

@@ -40,7 +40,7 @@ export type ProgramInstance = {
   start(): string | undefined
   receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
-  /** Go only. A timer that must fire before the next message, because that message would otherwise run it. */
+  /** With `hasOneWakeUp`, a timer that must fire before the next message, because that message would otherwise run it. */
   findDueTimer?: (() => number | undefined) | undefined
   /**
    * Calls handlers directly, bypassing the network. `onReply` receives a copy of each reply (the same object as
@@ -63,6 +63,8 @@ export type NodeProgram = {
    * It may also exit on a request that it doesn't know, so it gets only the polls in the contract.
    */
   readonly usesStdio?: boolean | undefined
+  /** Go keeps its own timers, and sets one of ours for the earliest. Moving that would delay the others. */
+  readonly hasOneWakeUp?: boolean | undefined
 }
 
 /** Unwinds the program's stack after a resource cap ends the run. */

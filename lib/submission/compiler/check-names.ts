@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { getDeclarationsPath } from '../../course/track/root.ts'
 import type { CompilerFindings } from '../../report/slip.ts'
-import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
+import { bundleProgram, hashBundle } from '../../runtime/kinds/bundle.ts'
 import { runCompiler } from './run-compiler.ts'
 
 const timeoutMs = 20_000
@@ -24,7 +24,7 @@ export async function checkNames(
     if (errors.length === 0) return undefined
     // Building afterward gives another hash if the learner has saved in the meantime.
     const [bundled, { listNameSlips }] = await Promise.all([bundleProgram(file), import('./name-slips.ts')])
-    if (bundled.kind !== 'built' || signal.aborted) return undefined
+    if (bundled.kind !== 'built' || bundled.bundle.kind === 'go' || signal.aborted) return undefined
     const slips = listNameSlips(errors, bundled.bundle, task, readFileSync(getDeclarationsPath(), 'utf8'))
     return { programHash: hashBundle(bundled), slips }
   } catch {

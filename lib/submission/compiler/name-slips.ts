@@ -5,9 +5,8 @@ import { dirname, resolve } from 'node:path'
 import { findClosestMatches } from '../../course/track/closest-matches.ts'
 import { resolveLinks } from '../../course/workspace/paths.ts'
 import type { NameSlip } from '../../report/slip.ts'
+import type { ScriptBundle } from '../../runtime/program/bundle.ts'
 import { injectedGlobalNames, unsupportedGlobalNames } from '../../runtime/program/node-js-names.ts'
-import { isStdioProgram } from '../../runtime/program/script.ts'
-import type { Bundle } from '../../runtime/program/source-location.ts'
 import { findPackageName } from '../../runtime/program/unsupported.ts'
 import { isGlobalObject, isSharedObject, listNameUses, type NameUse } from './name-uses.ts'
 import type { CompilerError } from './run-compiler.ts'
@@ -32,7 +31,7 @@ type Suspect = {
 /** `declarations` is the text of the learner API's .d.ts file. */
 export function listNameSlips(
   errors: CompilerError[],
-  bundle: Bundle,
+  bundle: ScriptBundle,
   task: string,
   declarations: string,
 ): NameSlip[] {
@@ -48,7 +47,7 @@ export function listNameSlips(
     ({ text }) => text.match(/(?<=\bclass )\w+(?=(<.*>)?\s+extends\b)/g) ?? [],
   )
   // A stdin/stdout node may declare its envelope in a file of types, which isn't in the bundle.
-  if (isStdioProgram(bundle.code)) ownTypes.push('Message')
+  if (bundle.kind === 'node-js') ownTypes.push('Message')
   // The compiler also rejects the assignment that adds a property, which tells us the type of its object.
   const isAddedToType = (name: string, owner: string) =>
     errors.some(
@@ -80,7 +79,7 @@ export function listNameSlips(
     const targets = [...others.flatMap(({ target }) => target ?? []), ...listPackageTargets(bundle, use.name)]
     const suspect = { use, others, targets, owner, nearest, isUnion: message.includes('\n'), isBuiltIn }
     const isMissing = isVariable
-      ? isMissingVariable(suspect, isStdioProgram(bundle.code))
+      ? isMissingVariable(suspect, bundle.kind === 'node-js')
       : isMissingProperty(suspect, hasTaskTypes, declarations)
     if (!isMissing) return []
     return [
@@ -102,7 +101,7 @@ const findOwner = (message: string): string =>
   /exist [io]n type '(.*?)'\.(?: Did|$)/m.exec(message)?.[1] ?? ''
 
 /** The global object and the built-in prototypes to which a package, such as a polyfill, adds `name`. */
-function listPackageTargets({ sourceMap }: Bundle, name: string): string[] {
+function listPackageTargets({ sourceMap }: ScriptBundle, name: string): string[] {
   return sourceMap.sources.flatMap((file, index) => {
     const text = sourceMap.sourcesContent[index] ?? ''
     if (!findPackageName(file) || !/\.[cm]?js$/.test(file) || !text.includes(name)) return []
@@ -142,7 +141,7 @@ function findNearestName(name: string, owner: string, message: string): string |
   return findClosestMatches(name, fields, (field) => [field])[0]
 }
 
-function listSources({ file, sourceMap }: Bundle) {
+function listSources({ file, sourceMap }: ScriptBundle) {
   const folder = resolveLinks(dirname(file))
   return sourceMap.sources.flatMap((name, index) => {
     if (!/\.[cm]?[jt]s$/i.test(name) || findPackageName(name)) return []

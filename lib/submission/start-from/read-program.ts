@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { isGoFile } from '../../common/language.ts'
 import { UserError } from '../../common/user-error.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -31,7 +32,7 @@ export function readGoPackage(source: string, target: string, task: Task): GoPac
   // In a folder of several programs, each is built alone.
   const files = siblings.some(({ text }) => /^func main\(\)/m.test(text)) ? [] : siblings
   const imported = listProgramSources(source).filter(
-    (file) => file.endsWith('.go') && resolveLinks(dirname(file)) !== folder,
+    (file) => isGoFile(file) && resolveLinks(dirname(file)) !== folder,
   )
   // Another module has its own packages, requirements and language version.
   const isMovable =

@@ -7,7 +7,7 @@ import { renderExplanation } from '../../../lib/render/pictures/explanation/expl
 import type { Explanation } from '../../../lib/report/explanation.ts'
 import { failedChecks } from '../../../lib/report/report.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
-import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { recordCode } from '../../../lib/runtime/sandbox/record-code.ts'
 import { plainStyle } from '../../render/style.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { toLockstepGrading } from '../../support/lockstep.ts'

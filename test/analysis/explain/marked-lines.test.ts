@@ -5,7 +5,7 @@ import { listSkippedAssignments } from '../../../lib/analysis/explain/skipped-as
 import { listSkippedRanges } from '../../../lib/analysis/explain/source-index.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
-import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { recordCode } from '../../../lib/runtime/sandbox/record-code.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { broadcast, createPlan } from '../../support/run.ts'

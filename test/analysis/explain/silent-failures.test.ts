@@ -4,7 +4,7 @@ import { evaluateRun, listFailedResults } from '../../../lib/grading/evaluate/ev
 import { renderExplanation } from '../../../lib/render/pictures/explanation/explanation.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { partition, partitionBetween } from '../../../lib/rules/scenarios/partitions.ts'
-import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { recordCode } from '../../../lib/runtime/sandbox/record-code.ts'
 import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { plainStyle } from '../../render/style.ts'

@@ -5,7 +5,7 @@ import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import { maxCaps } from '../../../lib/grading/evaluate/heavy-runs.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
-import { bundleProgram } from '../../../lib/runtime/build/bundle.ts'
+import { bundleProgram } from '../../../lib/runtime/kinds/bundle.ts'
 import { defaultCaps, type ResourceCaps } from '../../../lib/simulator/trace/plan.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 

@@ -11,9 +11,9 @@ for (const peer of [1, 2])
 it.each([`at ${programScriptName}:4:34`, ''])(
   'throws from the runaway loop, given the stack "%s"',
   (stack) => {
-    expect(compileScript(insertLoopGuards(code, stack) ?? '').runInNewContext()).toThrow(
-      `at ${programScriptName}:3:3`,
-    )
+    expect(
+      compileScript({ kind: 'node-api', code: insertLoopGuards(code, stack) ?? '' }).runInNewContext(),
+    ).toThrow(`at ${programScriptName}:3:3`)
   },
 )
 

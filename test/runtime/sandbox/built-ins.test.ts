@@ -60,8 +60,7 @@ describe('newer built-ins', () => {
   })
 
   it('leave the realm unmodified, so that nodes can share it', async () => {
-    const { code } = await harness.bundle(toProgram(logAll))
-    const program = new RealmProgram(code, new RealmPool())
+    const program = new RealmProgram(await harness.bundle(toProgram(logAll)), new RealmPool())
     const recorder = createMemoryRecorder()
     program.run(plan, recorder)
     expect(recorder.events.some(({ kind }) => kind === 'log')).toBe(true)

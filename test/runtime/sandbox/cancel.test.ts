@@ -33,7 +33,7 @@ it.each([
     const running = runner.run(bundle, [long, long], onTrace, { abandonment, onProgress })
     controller.abort()
     await expect(running).rejects.toBe(controller.signal.reason)
-    await expect(runner.record(bundle.code, plan)).rejects.toBe(controller.signal.reason)
+    await expect(runner.record(bundle, plan)).rejects.toBe(controller.signal.reason)
 
     const [trace] = await harness.run(createProgram("console.log('new')"), plan)
     expect(getLogs(trace)).toEqual(['new'])

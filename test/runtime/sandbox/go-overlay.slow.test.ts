@@ -2,15 +2,9 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
-import {
-  compileWasm,
-  hasGoToolchain,
-  readGoSettings,
-  toBundleResult,
-} from '../../../lib/runtime/build/go-build.ts'
+import { compileWasm, hasGoToolchain, readGoSettings } from '../../../lib/runtime/build/go-build.ts'
 import { writeGoOverlay } from '../../../lib/runtime/build/go-overlay.ts'
-import { decodeGoProgram } from '../../../lib/runtime/program/go-code.ts'
-import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
+import type { Bundle } from '../../../lib/runtime/program/bundle.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { createTempDir } from '../../cli/workbench.ts'
@@ -24,8 +18,8 @@ const folder = createTempDir({ 'main.go': source })
 async function build(changes: { GOVERSION?: string }) {
   const settings = await readGoSettings(folder)
   const output = path.join(folder, 'main.wasm')
-  const code = await compileWasm('main.go', folder, output, { ...settings, ...changes })
-  return (toBundleResult(path.join(folder, 'main.go'), code, '') as { bundle: Bundle }).bundle
+  const compiled = await compileWasm('main.go', folder, output, { ...settings, ...changes })
+  return { kind: 'go' as const, file: path.join(folder, 'main.go'), ...compiled, sourceRoot: folder }
 }
 
 async function run(bundle: Bundle, type: string) {
@@ -59,7 +53,7 @@ describe.skipIf(!(await hasGoToolchain()))(
 
     // If this fails with a new Go, update the patches, and then `newestTestedMinorVersion`.
     it('apply to the installed Go, and not to an unknown version', () => {
-      const isPatched = ({ code }: Bundle) => decodeGoProgram(code).wasm.includes('awaitInput')
+      const isPatched = ({ code }: Bundle) => atob(code).includes('awaitInput')
       expect([patched, unpatched].map(isPatched)).toEqual([true, false])
     })
 

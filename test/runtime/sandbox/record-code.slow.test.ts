@@ -5,11 +5,12 @@ import { listSkippedRanges } from '../../../lib/analysis/explain/source-index.ts
 import type { Verdict } from '../../../lib/report/report.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
+import type { ScriptBundle } from '../../../lib/runtime/program/bundle.ts'
 import type { RecordedCall } from '../../../lib/runtime/program/code-recording.ts'
 import { probeName } from '../../../lib/runtime/program/probe-api.ts'
 import { instrument } from '../../../lib/runtime/recording/instrument.ts'
 import { outlineSource } from '../../../lib/runtime/recording/outline-source.ts'
-import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { recordCode } from '../../../lib/runtime/sandbox/record-code.ts'
 import { getHandlerLabel, timerLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
@@ -240,7 +241,10 @@ describe('the sandbox', () => {
     const bundle = await harness.bundle(program)
     const plan = createOneNodePlan({ caps: { messages: 200, timers: 200, logLines: 10, logFlood: 200 } })
     const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
-    const attempt = await harness.sandbox.record(instrument(bundle).code, plan)
+    const attempt = await harness.sandbox.record(
+      { ...bundle, code: instrument(bundle as ScriptBundle).code },
+      plan,
+    )
     if (attempt.kind !== 'ended') throw new Error(attempt.kind)
     const getOutcome = (exit: object) => ('error' in exit ? exit.error : 'cap' in exit && exit.cap)
     expect(getOutcome(trace.end)).toBeTruthy()
@@ -250,8 +254,9 @@ describe('the sandbox', () => {
   it.runIf(runsAll).each(listAttacks('stuck', 'out-of-memory'))(
     'stops $name with instrumentation',
     async ({ program }) => {
-      const { code } = instrument(await harness.bundle(program))
-      const { kind } = await harness.sandbox.record(code, createOneNodePlan({ until: 10_000 }))
+      const bundle = (await harness.bundle(program)) as ScriptBundle
+      const { code } = instrument(bundle)
+      const { kind } = await harness.sandbox.record({ ...bundle, code }, createOneNodePlan({ until: 10_000 }))
       expect(['unresponsive', 'out-of-memory']).toContain(kind)
     },
   )

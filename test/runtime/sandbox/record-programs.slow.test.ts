@@ -6,7 +6,7 @@ import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { type PlannedRun, planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
-import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { recordCode } from '../../../lib/runtime/sandbox/record-code.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { bundleOrThrow, setUpHarness } from './harness.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { grade } from '../../../lib/grading/grade/grade.ts'
-import { hashBundle } from '../../../lib/runtime/build/bundle.ts'
+import { hashBundle } from '../../../lib/runtime/kinds/bundle.ts'
 import { listEventLines } from '../../analysis/explain/shown-lines.ts'
 import { readProgram } from '../../support/program-files.ts'
 import { broadcast, createPlan } from '../../support/run.ts'

@@ -70,7 +70,7 @@ export async function checkSandbox(open: () => Sandbox, now: () => number): Prom
 async function runReferenceSolution(sandbox: Sandbox): Promise<RunEnd> {
   const root = findPackageRoot()
   const [{ bundleProgram }, { loadGrader }, { buildSeededPlan }] = await Promise.all([
-    import('../../../runtime/build/bundle.ts'),
+    import('../../../runtime/kinds/bundle.ts'),
     import('../../../rules/grader/load-grader.ts'),
     import('../../../rules/grader/planned-runs.ts'),
   ])

@@ -1,10 +1,11 @@
 import { join } from 'node:path'
 import { formatTime, startupTime } from '../../../common/format.ts'
+import { isGoFile } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { defaultInspectorPort } from '../../../course/workspace/templates.ts'
-import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { inspectRun } from '../../../runtime/inspector/inspect-run.ts'
+import { bundleProgram } from '../../../runtime/kinds/bundle.ts'
 import type { RunnerCall } from '../../../runtime/sandbox/ipc.ts'
 import { getFirstStartMs } from '../../../simulator/trace/start-times.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -17,7 +18,7 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
 ): Promise<Result> {
   const { node, at = startupTime, port = defaultInspectorPort } = options
   const fromMs = parseStartTime(at)
-  if (run.file.endsWith('.go'))
+  if (isGoFile(run.file))
     throw new UserError(
       'not-inspectable',
       '--inspect supports only TypeScript and JavaScript. To debug a Go program, log to stderr and replay the run with --logs instead.',
@@ -25,7 +26,7 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
   const result = await run.rerun()
   const trace = result.featuredRun
   const bundled = await bundleProgram(run.file)
-  if (trace === undefined || bundled.kind === 'build-error') return result
+  if (trace === undefined || bundled.kind === 'build-error' || bundled.bundle.kind === 'go') return result
   const { nodes } = trace.plan
   if (node !== undefined && !nodes.includes(node))
     throw new UserError('unknown-node', `${run.id} has no node "${node}". It has ${nodes.join(', ')}.`)

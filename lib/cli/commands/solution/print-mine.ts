@@ -1,5 +1,5 @@
+import { getLanguage, languageNames, languages } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
-import { getLanguage, languageNames, languages } from '../../../course/track/languages.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { findProgramFile, hasBothLanguages } from '../../../course/workspace/current-program.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'

@@ -1,4 +1,4 @@
-import { languages } from '../../../course/track/languages.ts'
+import { languages } from '../../../common/language.ts'
 import type { CliCommand, InvocationOf } from '../../options/definition.ts'
 
 export const startCommand = {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
+import { languageNames } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
-import { languageNames } from '../../../course/track/languages.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'

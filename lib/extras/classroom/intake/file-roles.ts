@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { isGoFile } from '../../../common/language.ts'
 import { findTaskByName } from '../../../course/track/find.ts'
 import { getGoFolderName } from '../../../course/track/languages.ts'
 import { allTasks, type Track } from '../../../course/track/load.ts'
@@ -59,7 +60,7 @@ export function findModules(
       .imports.flat()
       .flatMap((path) => byLocation.get(path) ?? []))
       reached.add(imported)
-  const isGo = ({ name }: SubmittedFile) => name.endsWith('.go')
+  const isGo = ({ name }: SubmittedFile) => isGoFile(name)
   const goRoots = new Set(programs.filter(isGo).map(({ root }) => root))
   for (const file of files)
     if (isGo(file) && goRoots.has(file.root) && !reader.inspect(file).isEntryPoint) reached.add(file)

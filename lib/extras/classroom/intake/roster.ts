@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
+import { isGoFile } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { withDiskErrors } from '../../../course/workspace/disk-error.ts'
 import { listBounded } from '../isolation/files.ts'
@@ -143,7 +144,7 @@ function restoreNames(uploads: Upload[]): DiskEntry[] {
     const name = attachmentId === undefined ? uploadName : stripResubmissionSuffix(uploadName)
     const restored = { path, location, name }
     // "sha-1.ts" may be a helper's real name, so it's kept too. Go would compile both copies.
-    const keepsBoth = name !== uploadName && !name.endsWith('.go') && !isZip(name)
+    const keepsBoth = name !== uploadName && !isGoFile(name) && !isZip(name)
     return keepsBoth ? [restored, { path, location, name: uploadName, isAlias: true }] : [restored]
   })
 }

@@ -1,6 +1,6 @@
 import { dirname, posix } from 'node:path'
 import { groupBy } from '../../../common/collections.ts'
-import { getLanguage } from '../../../course/track/languages.ts'
+import { getLanguage } from '../../../common/language.ts'
 import { allTasks, type Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { submissionLimitsText } from '../isolation/files.ts'

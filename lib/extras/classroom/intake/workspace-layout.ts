@@ -1,8 +1,9 @@
 // Recognizes a workspace's files in a submission, whatever folder or archive is around them.
 
 import { basename, dirname } from 'node:path'
+import { getLanguage } from '../../../common/language.ts'
 import { isPathOf } from '../../../course/track/find.ts'
-import { getGoFolderName, getLanguage } from '../../../course/track/languages.ts'
+import { getGoFolderName } from '../../../course/track/languages.ts'
 import { allTasks, type Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { isWithin } from '../isolation/files.ts'

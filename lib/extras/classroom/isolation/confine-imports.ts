@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Loader } from 'esbuild'
-import type { Confinement } from '../../../runtime/build/bundle.ts'
+import type { Confinement } from '../../../runtime/build/bundle-script.ts'
 import { isWithin } from './files.ts'
 
 /**

@@ -10,6 +10,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { isGoFile } from '../../../common/language.ts'
 import {
   compileWasm,
   findModuleRoot,
@@ -17,9 +18,8 @@ import {
   go,
   parseGoErrors,
   readGoSettings,
-  toBundleResult,
 } from '../../../runtime/build/go-build.ts'
-import type { BuildError, BundleResult } from '../../../runtime/program/source-location.ts'
+import type { BuildError, BundleResult } from '../../../runtime/program/bundle.ts'
 import { isWithin } from './files.ts'
 
 export type GoBuildResult =
@@ -87,9 +87,12 @@ async function buildIn(
       await checkReplacements(findModuleRoot(folder), copy)
       const packages = await listPackages(target, folder)
       checkPackages(packages)
-      const code = await compileWasm(target, folder, output, settings)
+      const compiled = await compileWasm(target, folder, output, settings)
       for (const source of listSources(packages, copy)) onRead(path.join(root, source))
-      return toBundleResult(file, code, path.normalize(virtualRoot))
+      return {
+        kind: 'built',
+        bundle: { kind: 'go', file, ...compiled, sourceRoot: path.normalize(virtualRoot) },
+      }
     } catch (error) {
       const { code, stderr = '' } = error as { code?: unknown; stderr?: string }
       const modules = listMissingModules(stderr)
@@ -166,7 +169,7 @@ function copyForBuild(root: string, copy: string): void {
   cpSync(root, copy, { recursive: true, filter: (file) => !isUnusable(file) })
   for (const entry of readdirSync(copy, { recursive: true, withFileTypes: true })) {
     const file = path.join(entry.parentPath, entry.name)
-    if (entry.isFile() && file.endsWith('.go'))
+    if (entry.isFile() && isGoFile(file))
       writeFileSync(file, pinLocations(readFileSync(file), path.relative(copy, file)))
   }
 }

@@ -1,5 +1,6 @@
 // The simulator runs one goroutine at a time, so only real processes can show a data race.
 
+import { isGoFile } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
 import { buildNative } from '../../../runtime/build/go-build.ts'
@@ -58,7 +59,7 @@ export async function prepareRaceCheck(
   program: TestProgram,
   context: Pick<TestContext, 'cwd' | 'openProcesses' | 'onExit'>,
 ): Promise<RaceChecker> {
-  if (program.kind !== 'source' || !program.file.endsWith('.go')) throw createRaceNeedsGoError()
+  if (program.kind !== 'source' || !isGoFile(program.file)) throw createRaceNeedsGoError()
   const { file, args } = program
   const executable = createExecutablePath(context)
   const buildError = await buildNative(file, executable, { detectsRaces: true, onExit: context.onExit })

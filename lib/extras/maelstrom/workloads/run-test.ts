@@ -2,12 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { extname, join, relative } from 'node:path'
 import { formatBinOption } from '../../../common/bin-option.ts'
+import { isGoFile } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
-import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { buildNative } from '../../../runtime/build/go-build.ts'
+import { bundleProgram } from '../../../runtime/kinds/bundle.ts'
+import type { BuildError } from '../../../runtime/program/bundle.ts'
 import { getRuntimeCommand, type OtherRuntime } from '../../../runtime/program/other-runtimes.ts'
-import type { BuildError } from '../../../runtime/program/source-location.ts'
 import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
 import { type Cutoff, createCutoffEnd, type TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -52,7 +53,7 @@ type PlanRunner = (plan: Plan, onProgress: (ms: number) => void) => Promise<Test
 /** Builds the program once, for any number of runs. Source is simulated, without its arguments, unless real time is forced. */
 export async function prepareTest(program: TestProgram, context: TestContext): Promise<TestRunner> {
   const { showStatus, forceRealTime } = context
-  showStatus(program.kind === 'source' && program.file.endsWith('.go') ? 'Building' : 'Starting')
+  showStatus(program.kind === 'source' && isGoFile(program.file) ? 'Building' : 'Starting')
   const isSimulated = program.kind === 'source' && !forceRealTime
   const preparing = isSimulated
     ? prepareSimulation(program.file, context)
@@ -82,7 +83,7 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
   if (bundled.kind === 'build-error')
     throw toRuntimeError(bundled.error.message, bundled.error.needsRuntime) ?? toUserError(bundled.error)
   return async (plan, onProgress) => {
-    if (file.endsWith('.go') && plan.nodes.length > maxSimulatedGoNodes)
+    if (isGoFile(file) && plan.nodes.length > maxSimulatedGoNodes)
       throw new UserError(
         'test-too-large',
         `${plan.nodes.length} simulated Go nodes wouldn't fit in the 1 GB of memory that a test may use. ` +
@@ -143,7 +144,7 @@ export async function buildCommand(
 
 async function buildSource(file: string, context: Pick<TestContext, 'onExit'>): Promise<string[]> {
   if (file.endsWith('js')) return [process.execPath, file]
-  if (file.endsWith('.go')) {
+  if (isGoFile(file)) {
     const program = createExecutablePath(context)
     const buildError = await buildNative(file, program, { detectsRaces: false, onExit: context.onExit })
     if (buildError !== undefined) throw toUserError(buildError)

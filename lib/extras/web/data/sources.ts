@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve, sep } from 'node:path'
-
 import { findPackageRoot } from '../../../course/track/root.ts'
-import type { Bundle } from '../../../runtime/program/source-location.ts'
+import { getKind } from '../../../runtime/kinds/bundle.ts'
+import type { Bundle } from '../../../runtime/program/bundle.ts'
 import type { PageSource, PageStep } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
 
@@ -21,11 +21,11 @@ export function listPageSources(
   omit: (note: string) => void,
 ): PageSource[] {
   if (bundle === undefined) return []
-  const { sources, sourcesContent } = bundle.sourceMap
+  const sources = getKind(bundle).listSources(bundle)
   const citations = steps.flatMap(({ source }) => source ?? [])
   const files = new Set([basename(bundle.file), ...citations.map(({ file }) => file)])
   return [...files].slice(0, maxFiles).flatMap((file) => {
-    const text = sourcesContent[sources.indexOf(file)]
+    const text = sources.get(file)
     if (!text || isShipped(resolve(dirname(bundle.file), file))) return []
     const lines = text.trimEnd().split(/\r\n|[\n\r\u2028\u2029]/)
     const cited = citations.find((citation) => citation.file === file)?.line ?? 0

@@ -1,7 +1,7 @@
 import type { Task } from '../../../course/track/task.ts'
 import { finishAttack } from '../../../playground/challenges/search.ts'
 import { truncatePlan } from '../../../rules/scenarios/live-plan.ts'
-import type { Bundle } from '../../../runtime/program/source-location.ts'
+import type { Bundle } from '../../../runtime/program/bundle.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'

@@ -1,5 +1,5 @@
 // A save starts a grading at once, in the background. This file decides when that grading replaces the result on display.
-import { getLanguage, languageNames } from '../../../course/track/languages.ts'
+import { getLanguage, languageNames } from '../../../common/language.ts'
 import { allTasks } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { formatPath } from '../../../render/format/text.ts'

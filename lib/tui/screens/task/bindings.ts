@@ -1,6 +1,6 @@
 // The bindings that act on a task, which several screens offer.
 
-import { getLanguage, languageNames } from '../../../course/track/languages.ts'
+import { getLanguage, languageNames } from '../../../common/language.ts'
 import { isSpoiler } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import { hasOnlyError } from '../../../report/report.ts'

@@ -1,4 +1,4 @@
-import { type Language, languageNames } from '../../../course/track/languages.ts'
+import { type Language, languageNames } from '../../../common/language.ts'
 import { allTasks } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'

@@ -1,4 +1,4 @@
-import { getLanguage } from '../../../course/track/languages.ts'
+import { getLanguage } from '../../../common/language.ts'
 import {
   bind,
   bindAction,

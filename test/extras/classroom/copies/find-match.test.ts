@@ -11,7 +11,7 @@ import { readStub } from '../../../../lib/course/track/stubs.ts'
 import type { Task } from '../../../../lib/course/track/task.ts'
 import { findShippedMatch } from '../../../../lib/extras/classroom/copies/find-match.ts'
 import { readShippedIndex } from '../../../../lib/extras/classroom/copies/shipped-index.ts'
-import { bundleProgram } from '../../../../lib/runtime/build/bundle.ts'
+import { bundleProgram } from '../../../../lib/runtime/kinds/bundle.ts'
 import { readProgram } from '../../../support/program-files.ts'
 
 const root = findPackageRoot()

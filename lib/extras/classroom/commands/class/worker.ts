@@ -1,12 +1,13 @@
 // Entry point of the process that builds, grades and renders one submission for `class`. See WorkerLauncher.
 
 import path from 'node:path'
+import { isGoFile } from '../../../../common/language.ts'
 import { allTasks, loadTrack } from '../../../../course/track/load.ts'
 import { findPackageRoot } from '../../../../course/track/root.ts'
 import { grade } from '../../../../grading/grade/grade.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
-import { bundleProgram } from '../../../../runtime/build/bundle.ts'
-import type { BuildError } from '../../../../runtime/program/source-location.ts'
+import { bundleProgram } from '../../../../runtime/kinds/bundle.ts'
+import type { BuildError } from '../../../../runtime/program/bundle.ts'
 import { Sandbox } from '../../../../runtime/sandbox/sandbox.ts'
 import { renderReportSection } from '../../../web/report-section.tsx'
 import { findShippedMatch } from '../../copies/find-match.ts'
@@ -20,7 +21,7 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
   const file = path.join(root, job.file)
   const inputs = new Set<string>()
   const onRead = (input: string) => inputs.add(path.relative(root, input))
-  const bundled = file.endsWith('.go')
+  const bundled = isGoFile(file)
     ? await (await import('../../isolation/go-build.ts')).buildSubmittedGo(file, root, onRead)
     : await bundleProgram(file, confineImports(root, onRead))
   if (bundled.kind === 'missing-modules' || bundled.kind === 'disk-full') return bundled
@@ -40,7 +41,7 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
     bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
   })
   const match =
-    bundled.kind === 'built' && !file.endsWith('.go')
+    bundled.kind === 'built' && !isGoFile(file)
       ? findShippedMatch(bundled.bundle.code, task, readShippedIndex(findPackageRoot()))
       : undefined
   return { kind: 'graded', report, section, match, inputs: [...inputs] }

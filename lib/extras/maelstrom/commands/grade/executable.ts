@@ -16,7 +16,7 @@ import { checkProgramFile, resolveGoMainFile } from '../../../../course/workspac
 import { resolveSubmission } from '../../../../course/workspace/submission.ts'
 import type { GradeEvent } from '../../../../report/grade-event.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
-import { emptySourceMap } from '../../../../runtime/program/source-location.ts'
+import type { BundleResult } from '../../../../runtime/program/bundle.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
 import { findResultLanguage } from '../../../../submission/grade-submission.ts'
 import { recordProgress } from '../../../../submission/record-grading.ts'
@@ -83,11 +83,23 @@ export async function gradeExecutable(invocation: MaelstromGradeInvocation): Pro
 }
 
 /** Guesses the source file (node.py in `python3 node.py`) and wraps its hash in a placeholder bundle. */
-function identifyProgram({ program, args, cwd }: SpawnCommand, source: string | undefined) {
+function identifyProgram(
+  { program, args, cwd }: SpawnCommand,
+  source: string | undefined,
+): { file: string; bundled: BundleResult } {
   const file =
     source ??
     args.map((arg) => resolve(cwd, arg)).find((path) => existsSync(path) && statSync(path).isFile()) ??
     program
   const code = createHash('sha256').update(readExecutable(file)).update(JSON.stringify(args)).digest('hex')
-  return { file, bundled: { kind: 'built' as const, bundle: { file, code, sourceMap: emptySourceMap } } }
+  const sourceMap = {
+    version: 3,
+    file,
+    sourceRoot: '',
+    sources: [],
+    sourcesContent: [],
+    names: [],
+    mappings: '',
+  }
+  return { file, bundled: { kind: 'built', bundle: { kind: 'node-api', file, code, sourceMap } } }
 }

@@ -1,6 +1,7 @@
 import { run as runCoreCommand } from '../../../../cli/commands/grade/run.ts'
 import { createStatusLine } from '../../../../cli/printing/status-line.ts'
 import type { CliContext } from '../../../../cli/process/context.ts'
+import { isGoFile } from '../../../../common/language.ts'
 import type { GradeFunction } from '../../../../grading/grade/grade.ts'
 import { uncheckedRacesNote } from '../../workloads/race-outcome.ts'
 import type { MaelstromGradeInvocation } from './command.ts'
@@ -29,7 +30,7 @@ const gradeAndNoteUncheckedRaces: GradeFunction = async (options, beforeDebrief)
   const result = await grade(options, beforeDebrief)
   const { verdict, overBudget, file, notes = [] } = result.report
   const isGoodNews = verdict === 'passed' || overBudget !== undefined
-  if (!file.endsWith('.go') || !isGoodNews) return result
+  if (!isGoFile(file) || !isGoodNews) return result
   const note = { id: 'races-unchecked', message: uncheckedRacesNote } as const
   return { ...result, report: { ...result.report, notes: [...notes, note] } }
 }

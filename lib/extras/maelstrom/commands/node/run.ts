@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
+import { isGoFile } from '../../../../common/language.ts'
 import { quoteForShell } from '../../../../common/quote-for-shell.ts'
 import { UserError } from '../../../../common/user-error.ts'
 import { resolveTask } from '../../../../course/track/resolve-task.ts'
@@ -11,13 +12,11 @@ import { readEditTime } from '../../../../course/workspace/current-program.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../../course/workspace/submission.ts'
 import { taskFilePath } from '../../../../course/workspace/workspace.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
-import { bundleProgram } from '../../../../runtime/build/bundle.ts'
-import { compileScript, nodeJsHeader } from '../../../../runtime/program/script.ts'
-import {
-  type Bundle,
-  formatLocation,
-  parseStackLocations,
-} from '../../../../runtime/program/source-location.ts'
+import { bundleProgram } from '../../../../runtime/kinds/bundle.ts'
+import type { ScriptBundle } from '../../../../runtime/program/bundle.ts'
+import { compileScript } from '../../../../runtime/program/script.ts'
+import { locateScriptFrames } from '../../../../runtime/program/script-frames.ts'
+import { formatLocation } from '../../../../runtime/program/source-location.ts'
 import type { ProgramFactory } from '../../../../runtime/realm/bridge.ts'
 import { resolveDefaultExport } from '../../../../runtime/realm/default-export.ts'
 import { describeError, getStack } from '../../../../runtime/realm/errors.ts'
@@ -52,7 +51,7 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
     let main: ReturnType<typeof resolveDefaultExport>
     try {
       main = resolveDefaultExport(
-        (compileScript(bundle.code).runInThisContext() as ProgramFactory)(createRequire(import.meta.url)),
+        (compileScript(bundle).runInThisContext() as ProgramFactory)(createRequire(import.meta.url)),
       )
     } catch (error) {
       fail(error, 'starting')
@@ -83,17 +82,22 @@ function preferScript({ task, file, workspace }: TaskSubmission): string {
   return readEditTime(script, task) === undefined ? file : script
 }
 
-async function buildProgram(file: string): Promise<Bundle> {
-  if (file.endsWith('.go')) throw alreadyStandaloneError(file, 'Build it with `go build`.')
+async function buildProgram(file: string): Promise<ScriptBundle> {
+  if (isGoFile(file)) throw alreadyStandaloneError(file, 'Build it with `go build`.')
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.error.message)
-  if (bundled.bundle.code.startsWith(nodeJsHeader))
+  if (bundled.bundle.kind !== 'node-api')
     throw alreadyStandaloneError(file, `Run it with \`node ${quoteForShell(file)}\`.`)
   return bundled.bundle
 }
 
-function formatCrash(error: unknown, stack: string, activity: string | undefined, bundle: Bundle): string {
-  const [location] = parseStackLocations(stack, bundle)
+function formatCrash(
+  error: unknown,
+  stack: string,
+  activity: string | undefined,
+  bundle: ScriptBundle,
+): string {
+  const [location] = locateScriptFrames(stack, bundle)
   const suffix = activity === undefined ? '' : `, in ${activity}`
   const where = location === undefined ? basename(bundle.file) : formatLocation(location)
   return `${where}: ${describeError(error)}${suffix}. The node exited.`

@@ -7,6 +7,7 @@ import { runInterruptible } from '../../../../cli/process/interruption.ts'
 import { openTestSandbox } from '../../../../cli/programs/open-sandbox.ts'
 import { escapeJson } from '../../../../common/escape.ts'
 import { formatFixedTime } from '../../../../common/format.ts'
+import { isGoFile } from '../../../../common/language.ts'
 import { sanitizeLog } from '../../../../common/sanitize.ts'
 import { UserError } from '../../../../common/user-error.ts'
 import { describeExitContext, describeLoopLog } from '../../../../report/exit-context.ts'
@@ -127,7 +128,7 @@ async function checkRaces(
   { options, context }: TestInvocation,
 ): Promise<TestRaceCheck | undefined> {
   if (!options.race)
-    return program.kind === 'source' && program.file.endsWith('.go') ? { kind: 'unchecked' } : undefined
+    return program.kind === 'source' && isGoFile(program.file) ? { kind: 'unchecked' } : undefined
   const check = await openRaceChecker(program, context, showStatus)
   showStatus('Checking for data races')
   return check(listRacePlans(settings)).finally(() => showStatus(''))

@@ -1,69 +1,21 @@
-import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
 import path from 'node:path'
 import { unescape as decodePath } from 'node:querystring'
 import type { Message as BuildMessage, BuildOptions, Loader, Plugin } from 'esbuild'
-import { describeOversizedSource } from '../../common/source-size.ts'
-import { markRealms, mayKeepGlobalState, removeRealmMark } from '../program/global-state.ts'
-import { builtInModuleNames, commonModuleNames } from '../program/node-js-names.ts'
+import type { BuildError, BundleResult, ScriptBundle } from '../program/bundle.ts'
+import { markRealms, mayKeepGlobalState } from '../program/global-state.ts'
 import { findRuntimeOfImport } from '../program/other-runtimes.ts'
-import { compileScript, nodeJsHeader } from '../program/script.ts'
+import { compileScript } from '../program/script.ts'
+import { locateScriptFrames } from '../program/script-frames.ts'
 import { programScriptName } from '../program/script-names.ts'
-import {
-  type BuildError,
-  type Bundle,
-  type BundleResult,
-  formatLocation,
-  parseStackLocations,
-  readCodeFrame,
-  type SourceLocation,
-} from '../program/source-location.ts'
+import { formatLocation, readCodeFrame, type SourceLocation } from '../program/source-location.ts'
 import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
-import { removeRestoredNames, restoreClassNames } from './class-names.ts'
+import { restoreClassNames } from './class-names.ts'
 import { findEncodingError } from './encoding-error.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
 export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
-
-/**
- * Bundles the learner's file and its local imports into one script, without type checking. A program that reads stdin,
- * like a Maelstrom node, is bundled for the Node.js shim.
- */
-export async function bundleProgram(file: string, confinement?: Confinement): Promise<BundleResult> {
-  const oversized = describeOversizedSource(file)
-  if (oversized !== undefined) return { kind: 'build-error', error: { message: oversized } }
-  if (file.endsWith('.go')) return (await import('./go-build.ts')).buildGo(file)
-  const bundleForNodeApi = (define = {}) =>
-    bundleWith(
-      file,
-      {
-        entryPoints: [file],
-        format: 'iife',
-        globalName: '__program',
-        plugins: [shimModules(commonModuleNames)],
-        // Without `global`, packages such as lodash find the global object by evaluating a string, which is blocked.
-        define: { global: 'globalThis', ...define },
-      },
-      confinement,
-    )
-  let bundled = await bundleForNodeApi()
-  // Packages such as Immer read `process.env.NODE_ENV` without testing for `process`. Defining it adds startup code to
-  // every module, so other programs go without.
-  if (bundled.kind === 'built' && bundled.bundle.code.includes('process.env'))
-    bundled = await bundleForNodeApi({ 'process.env': '{}' })
-  if (bundled.kind === 'built' && !mayReadStdin(bundled.bundle.code)) return bundled
-  const withShim = await bundleWith(file, createNodeJsBuildOptions(file), confinement, nodeJsHeader)
-  // If both builds fail, don't report a module or a top-level await that the shim would have accepted.
-  if (withShim.kind === 'build-error')
-    return needsBuiltInModule(bundled) || withShim.error.needsRuntime ? withShim : bundled
-  return mayReadStdin(withShim.bundle.code) ? withShim : bundled
-}
-
-function needsBuiltInModule(bundled: BundleResult): boolean {
-  const name = bundled.kind === 'build-error' ? bundled.error.unresolvedImport : undefined
-  return name !== undefined && builtInModuleNames.includes(name.replace(/^node:/, ''))
-}
 
 const listLetterCases = ([first, ...rest]: string): string[] =>
   first === undefined
@@ -79,13 +31,14 @@ const loaders = Object.fromEntries(
   ),
 )
 
-/** Loads esbuild lazily with `require`, because `import` spends 20 ms scanning it for exports. */
-async function bundleWith(
+/** Bundles the learner's file and its local imports into one script, without type checking. */
+export async function bundleScript(
+  kind: ScriptBundle['kind'],
   file: string,
   options: BuildOptions,
   confinement: Confinement | undefined,
-  header = '',
-): Promise<BundleResult> {
+): Promise<BundleResult<ScriptBundle>> {
+  // `import` would spend 20 ms scanning esbuild for exports.
   const { build } = createRequire(import.meta.url)('esbuild') as typeof import('esbuild')
   try {
     const result = await build({
@@ -110,13 +63,14 @@ async function bundleWith(
       result.outputFiles?.find((out) => out.path.endsWith(extension)),
     )
     const bundle = {
+      kind,
       file,
       // A shebang is invalid inside a function. Keep its empty line so that the source map still matches.
-      code: header + (code?.text ?? '').replace(/^#!.*/, ''),
-      sourceMap: JSON.parse(map?.text ?? '{}') as Bundle['sourceMap'],
+      code: (code?.text ?? '').replace(/^#!.*/, ''),
+      sourceMap: JSON.parse(map?.text ?? '{}') as ScriptBundle['sourceMap'],
     }
     bundle.code = restoreClassNames(bundle)
-    if (mayKeepGlobalState(bundle.code)) bundle.code = markRealms(bundle.code, 'separate')
+    if (mayKeepGlobalState(bundle)) bundle.code = markRealms(bundle.code, 'separate')
     // esbuild percent-encodes these paths.
     bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) => decodePath(source))
     const error = await findSyntaxError(bundle)
@@ -130,15 +84,6 @@ async function bundleWith(
     const encodingError = quoted ? await findEncodingError(quoted) : undefined
     return { kind: 'build-error', error: encodingError ?? (await toBuildError(first, file)) }
   }
-}
-
-/** Hashes the bundled code, which includes imports but not comments or formatting, or else the build error. */
-export function hashBundle(bundled: BundleResult): string {
-  const text =
-    bundled.kind === 'built'
-      ? removeRestoredNames(removeRealmMark(bundled.bundle.code))
-      : bundled.error.message
-  return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 
 const specialImports: Plugin = {
@@ -166,15 +111,15 @@ const specialImports: Plugin = {
 }
 
 /** Finds syntax errors that esbuild accepts but V8 rejects, such as an invalid regular expression. */
-async function findSyntaxError(bundle: Bundle): Promise<BuildError | undefined> {
+async function findSyntaxError(bundle: ScriptBundle): Promise<BuildError | undefined> {
   try {
-    compileScript(bundle.code)
+    compileScript(bundle)
     return undefined
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
     // The stack starts with three lines: "file:line", the source, and a caret under the column.
     const [, line, marker = ''] = /^.*:(\d+)\n.*\n(\s*\^)/.exec(error.stack ?? '') ?? []
-    const [location] = parseStackLocations(`at ${programScriptName}:${line}:${marker.length}`, bundle)
+    const [location] = locateScriptFrames(`at ${programScriptName}:${line}:${marker.length}`, bundle)
     return createBuildError(location, error.message.replace(/\.$/, ''), bundle.file)
   }
 }
@@ -254,33 +199,8 @@ function describeUnresolvedImport(name: string, importerName: string, importer: 
   )
 }
 
-/** A heuristic: looks for `stdin`, readline, a read of file descriptor 0, or Bun's loop over `console`. */
-function mayReadStdin(code: string): boolean {
-  return /\bstdin\b|__builtIn\("readline|\bread(File)?Sync\(0\b|\bof console\)|\bconsole\[Symbol\.asyncIterator/.test(
-    code,
-  )
-}
-
-/** Build options for the Node.js shim, which supplies built-in modules through `__builtIn`. */
-function createNodeJsBuildOptions(file: string): BuildOptions {
-  return {
-    // The bundle becomes a function body, so this wrapper keeps `export` statements out of it.
-    stdin: {
-      contents: `import * as program from ${JSON.stringify(`./${path.basename(file)}`)}; __exported(program)`,
-      resolveDir: path.dirname(file),
-      sourcefile: 'entry.js',
-    },
-    format: 'esm',
-    conditions: ['node'],
-    // acorn rejects `using` at the top level of a script.
-    supported: { using: false },
-    define: { 'require.main': 'module', 'import.meta': '__meta' },
-    plugins: [shimModules(builtInModuleNames)],
-  }
-}
-
 /** Resolves the Node.js modules in `names` to calls of `__builtIn`. */
-const shimModules = (names: string[]): Plugin => ({
+export const shimModules = (names: string[]): Plugin => ({
   name: 'shim-built-ins',
   setup(build) {
     build.onResolve({ filter: new RegExp(`^(node:)?(${names.join('|')})$`) }, ({ path: name }) => ({

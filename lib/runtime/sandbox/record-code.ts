@@ -1,65 +1,43 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { getKind } from '../kinds/bundle.ts'
+import type { Bundle } from '../program/bundle.ts'
 import type { CodeRecording, RecordingLimit } from '../program/code-recording.ts'
-import { isGoProgram } from '../program/go-code.ts'
-import type { Bundle } from '../program/source-location.ts'
-import { tryParsing } from '../program/syntax-tree.ts'
-import type { RunnerResult } from '../sandbox/output-reader.ts'
-import type { ProgramRunner } from '../sandbox/sandbox.ts'
-import { instrument } from './instrument.ts'
-import { outlineSource } from './outline-source.ts'
-import { resolveCalls } from './resolve-calls.ts'
-import { tagSyntax } from './tag-syntax.ts'
-
-type RecordingOptions = RecordingLimit & { auditsWrites?: boolean; stubs?: string[] }
+import type { RecordingOptions } from '../program/probe-api.ts'
+import type { RunnerResult } from './output-reader.ts'
+import type { ProgramRunner } from './sandbox.ts'
 
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each call. A run that threw or
  * exceeded a cap is recorded up to that point, unless it `wasCutOff`.
- *
- * `auditsWrites` adds `locals` to the calls, and `line` to their changes.
  */
 export async function recordCode(
   sandbox: ProgramRunner,
   bundle: Bundle,
   trace: Trace,
-  { auditsWrites = false, stubs = [], ...limit }: RecordingOptions = {},
+  { auditsWrites = false, stubs = [], ...limit }: RecordingLimit & Partial<RecordingOptions> = {},
 ): Promise<CodeRecording> {
-  if (sandbox.record === undefined || isGoProgram(bundle.code))
-    return { kind: 'unavailable', reason: 'unsupported-language' }
+  if (sandbox.record === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
   const { from, until } = selectInterval(trace, limit)
   if (until === undefined && wasCutOff(trace)) return { kind: 'unavailable', reason: 'too-large' }
 
-  const instrumented = tryParsing(() => instrument(bundle, { auditsWrites }))
-  if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
-  const { code, sources } = instrumented
+  const prepared = await getKind(bundle).prepareRecording(bundle, { auditsWrites, stubs })
+  if (prepared === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   const plan = until === undefined ? trace.plan : { ...trace.plan, until, awaitsReplies: false }
-  const rerun = await sandbox.record(code, plan, from)
+  const rerun = await sandbox.record(prepared.program, plan, from)
   if (rerun.kind !== 'ended')
     return { kind: 'unavailable', reason: rerun.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
   if (!isSameRun(trace, rerun, until, from)) return { kind: 'unavailable', reason: 'program-changed' }
 
-  const calls = resolveCalls(rerun.probedCalls, instrumented, bundle).filter(
-    ({ at }) => at < (until ?? Infinity),
-  )
-  const outlines = Object.fromEntries(
-    Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
-  )
+  const { calls, ...code } = prepared.resolve(rerun.probedCalls)
   return {
     kind: 'recorded',
     file: bundle.file,
-    sources,
-    outlines,
-    tagged: {
-      stubs: stubs.map(tagSyntax),
-      sources: Object.fromEntries(
-        Object.entries(sources).map(([file, text]) => [file, tagSyntax(text).split('\n')]),
-      ),
-    },
-    calls,
+    ...code,
+    calls: calls.filter(({ at }) => at < (until ?? Infinity)),
     rejectingCall: rerun.rejection?.call,
     from,
     until,
