@@ -24,7 +24,7 @@ export async function mergeShards(
   folders: ReportFolder[],
   target: ReportFolder,
   { points, worksheets, signal }: { points: TaskPoints; worksheets: Worksheet[]; signal: AbortSignal },
-  beforeWriting: (next: ClassManifest) => void,
+  beforeWriting: (next: ClassManifest) => Promise<void>,
 ): Promise<ClassManifest> {
   if (folders.some(({ path }) => path === target.path))
     reject(
@@ -44,7 +44,7 @@ export async function mergeShards(
   )
   // The first pass only verifies.
   for await (const _ of readShards(shards, signal));
-  beforeWriting(manifest)
+  await beforeWriting(manifest)
   target.begin(manifest)
   for await (const attempt of readShards(shards, signal)) {
     const { source, tasks } = first.shard

@@ -27,8 +27,13 @@ import { isGarbled } from './intake/mapping.ts'
 import type { ClassManifest, ClassTask } from './records/records.ts'
 import type { ReportFolder } from './report-folder.ts'
 
-/** If `isUpgraded`, the file must be rewritten before the grades change, or its edits can't be found again. */
-export type GradebookEdits = { typed: TypedCells; isUpgraded: boolean }
+export type GradebookEdits = {
+  typed: TypedCells
+  /** If set, the file must be rewritten before the grades change, or its edits can't be found again. */
+  isUpgraded: boolean
+  /** Whether the stamps mark every typed cell. Until they do, undoing an edit makes the file look unedited. */
+  isStamped: boolean
+}
 
 type Report = { folder: ReportFolder; manifest: ClassManifest; typed: TypedCells; learners: ClassLearner[] }
 type Sheet = Report & { path: string; columns: string[]; isUpgraded: boolean }
@@ -55,8 +60,21 @@ export function readEdits(
   }
   checkIds(report, sheetRows)
   checkPoints(report, path, sheetRows, nextTasks)
-  return { typed: report.typed, isUpgraded: sheetRows[0]?.isUpgraded ?? false }
+  return {
+    typed: report.typed,
+    isUpgraded: sheetRows[0]?.isUpgraded ?? false,
+    isStamped: sheetRows.every(isRowStamped),
+  }
 }
+
+const isRowStamped = ({ typed, learner, stamp }: SheetRow): boolean =>
+  typed
+    .list(learner)
+    .every(({ kind, column, value }) =>
+      kind === 'grade'
+        ? stamp.grades.get(column)?.isTyped
+        : stamp.textKeys.includes(getTextKey(column, value)),
+    )
 
 /** Checks that the file has every row and column that we wrote, and records the order of the columns. */
 function readSheet(report: Report, path: string, first: CsvRow, others: CsvRow[]): SheetRow[] {

@@ -21,7 +21,7 @@ export const findId = ({ ID, Student }: Record<string, string | undefined>) =>
   Number((ID || Student)?.match(/\d{3}(?!\d)/)?.[0])
 
 const stamp = 'Workbench Record of Final Points'
-const echo = '0.1 Echo What You Are Sent'
+export const echo = '0.1 Echo What You Are Sent'
 
 function locate(table: Table, pick: number, heading: string) {
   const [header = []] = table

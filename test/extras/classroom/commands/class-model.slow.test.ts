@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WorkerLauncher, type WorkerResult } from '../../../../lib/extras/classroom/worker-launcher.ts'
 import { run } from '../../../cli/harness/main.ts'
 import { allowMissingBubblewrap, collapseWhitespace, createTempDir } from '../../../cli/workbench.ts'
-import { anyEdit, findId, type Teacher } from './class-edits.ts'
+import { anyEdit, echo, findId, type Teacher } from './class-edits.ts'
 import { failing, readCsv } from './class-fixtures.ts'
 import { anyLayout, type Layout, layOut, type Program } from './class-layouts.ts'
 
@@ -42,6 +42,10 @@ type Model = Teacher & {
   shardRun?: { folder: Folder; points: number | undefined }
   /** The last points that any run of the shards set. */
   shardPoints?: number | undefined
+  /** The learners who have a typed grade in a shard's gradebook. */
+  typedInShard: Set<number>
+  /** The learners whose grade was edited in the merged gradebook, which overrules a shard's. */
+  overruled: Set<number>
   points?: number | undefined
   /** The latest export of each folder, which is still on disk. */
   exports: Partial<Record<Folder, Export>>
@@ -330,7 +334,9 @@ const editGradebook = anyEdit.map((edit) =>
       const file = join(real.cwd, 'out/gradebook.csv')
       const original = readFileSync(file, 'utf8')
       const table = papaparse.parse<string[]>(original.trim()).data
+      const before = new Map(model.grades)
       const stopsAt = edit.apply(table, model)
+      for (const id of [101, 202, 303]) if (before.get(id) !== model.grades.get(id)) model.overruled.add(id)
       writeFileSync(file, papaparse.unparse(table))
       const graded = Object.values(model.exports)[0] as Export
       if (stopsAt === undefined) return grade(model, real, graded, noOptions)
@@ -373,30 +379,81 @@ const gradeShards = fc.tuple(anyExport, anyOptions).map(([next, options]) =>
   }),
 )
 
+const getMergePoints = (model: Model) => model.shardRun?.points ?? model.points ?? model.shardPoints
+
+async function mergeShards(model: Model, real: Real, options: Options): Promise<void> {
+  const points = options.points ?? getMergePoints(model)
+  if (changesScale(model, points))
+    return expectStop(real, `merge s1 s2 --report out --points 0.1=${points}`, '[A-Z]\\d')
+  const isFinished = await runClass(real, 'merge s1 s2 --report out', options)
+  // A merge verifies each learner's attempts before it writes anything.
+  const learnerCount = new Set(model.sharded.map(({ id }) => id)).size
+  if (!isFinished && (options.stopAt as number) <= learnerCount) return
+  model.points = points
+  model.isFinished = isFinished
+  const merged = model.sharded.map((one) => ({
+    ...one,
+    isUnordered: one.folder !== model.shardRun?.folder,
+  }))
+  model[isFinished ? 'reported' : 'uncertain'].push(...merged)
+  if (isFinished) checkGradebook(model, real)
+}
+
 const merge = anyOptions.map((options) =>
   defineCommand(
     'merge',
     options,
-    async (model, real) => {
-      const points = options.points ?? model.shardRun?.points ?? model.points ?? model.shardPoints
-      if (changesScale(model, points))
-        return expectStop(real, `merge s1 s2 --report out --points 0.1=${points}`, '[A-Z]\\d')
-      const isFinished = await runClass(real, 'merge s1 s2 --report out', options)
-      // A merge verifies each learner's attempts before it writes anything.
-      const learnerCount = new Set(model.sharded.map(({ id }) => id)).size
-      if (!isFinished && (options.stopAt as number) <= learnerCount) return
-      model.points = points
-      model.isFinished = isFinished
-      const merged = model.sharded.map((one) => ({
-        ...one,
-        isUnordered: one.folder !== model.shardRun?.folder,
-      }))
-      model[isFinished ? 'reported' : 'uncertain'].push(...merged)
-      if (isFinished) checkGradebook(model, real)
-    },
+    (model, real) => mergeShards(model, real, options),
     (model) => model.shardRun !== undefined,
   ),
 )
+
+/** Types a grade and a note into one row of a shard's gradebook, and updates the model. */
+function typeInShard(model: Model, file: string, id: number, grade: string, note: string): void {
+  const rows = readCsv(file).map((row): Row => ({ 'Shard Note': '', ...row }))
+  const row = rows.find((other) => findId(other) === id) as Row
+  if (!model.overruled.has(id) && row[echo] !== grade) {
+    row[echo] = grade
+    if (grade === '' && model.typedInShard.delete(id)) model.grades.delete(id)
+    else {
+      model.typedInShard.add(id)
+      model.grades.set(id, grade)
+    }
+  }
+  row['Shard Note'] = note
+  if (note !== '' || model.texts.has('Shard Note'))
+    model.texts.set('Shard Note', new Map(model.texts.get('Shard Note')).set(id, note))
+  writeFileSync(file, papaparse.unparse(rows))
+}
+
+const anyShardEdit = fc.tuple(
+  fc.constantFrom('', '0', '0.5', 'EX'),
+  fc.constantFrom('', 'yes', '- ask\n- retry'),
+)
+
+/** Edits a row of a shard several times, and merges after each. It leaves no grade that would stop a change of --points. */
+const editShard = fc
+  .tuple(fc.nat(5), fc.array(anyShardEdit, { minLength: 1, maxLength: 3 }))
+  .map(([pick, edits]) =>
+    defineCommand(
+      `edit a shard ${pick} ${JSON.stringify(edits)}`,
+      noOptions,
+      async (model, real) => {
+        await mergeShards(model, real, noOptions)
+        const rows = ['s1', 's2']
+          .map((shard) => join(real.cwd, shard, 'gradebook.csv'))
+          .flatMap((file) => readCsv(file).map((row) => ({ file, id: findId(row) })))
+        const { file, id } = rows[pick % rows.length] as (typeof rows)[number]
+        const hasSameScale = (model.points ?? 1) === (model.shardPoints ?? 1)
+        for (const [value, note] of edits)
+          for (const grade of value === '0.5' ? [hasSameScale ? value : 'EX', '0'] : [value]) {
+            typeInShard(model, file, id, grade, note)
+            await mergeShards(model, real, noOptions)
+          }
+      },
+      (model) => model.shardRun !== undefined && !changesScale(model, getMergePoints(model)),
+    ),
+  )
 
 beforeAll(() => {
   // The machine has no Go.
@@ -431,6 +488,7 @@ it("exports only each learner's best attempt or typed grade, after any sequence 
       gradeBoth,
       gradeShards,
       merge,
+      editShard,
       gradeNextWeek,
       editGradebook,
       editGradebook,
@@ -451,6 +509,8 @@ it("exports only each learner's best attempt or typed grade, after any sequence 
         reported: [],
         uncertain: [],
         sharded: [],
+        typedInShard: new Set(),
+        overruled: new Set(),
         exports: {},
         nextWeek: new Set(),
         grades: new Map(),

@@ -1,9 +1,10 @@
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import papaparse from 'papaparse'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createTempDir } from '../../../cli/workbench.ts'
+import { isWindows } from '../../../support/platform.ts'
 import { readTree } from '../../../support/read-tree.ts'
 import { failing, passing, readCsv } from './class-fixtures.ts'
 
@@ -183,6 +184,108 @@ describe('a typed grade', () => {
       ['10', '0.5', undefined],
     ])
   })
+})
+
+describe("an edit of a shard's gradebook", () => {
+  const sharded = createTempDir()
+  const gradeShard = (cwd: string, report: string) =>
+    runWorkbench(`class week1 ${options} --shard 1/1 --report ${report}`, { cwd })
+  beforeAll(() => {
+    cpSync(join(template, 'week1'), join(sharded, 'week1'), { recursive: true })
+    return gradeShard(sharded, 'shard')
+  })
+
+  function openShard() {
+    const shard = openClass(sharded, 'shard')
+    const { cwd } = shard
+    const merge = (name = 'shard') => runWorkbench(`class merge ${name} --report out`, { cwd })
+    return { cwd, shard, merge, out: openReport(cwd, 'out') }
+  }
+
+  it.for([
+    [echo, ['0.5', '0'], ['0.5', '0']],
+    [echo, ['0.5', '', '0.5', 'EX'], ['0.5', '0', '0.5', 'EX']],
+    [echo, ['', '0'], [undefined, '0']],
+    ['ID', ['42', '', '42', '43'], ['42', '', '42', '43']],
+    ['Section', ['A', '', 'B'], ['A', '', 'B']],
+  ] as const)('reaches the file for Canvas each time, in %s: %j', async ([column, values, expected]) => {
+    const { cwd, shard, merge } = openShard()
+    for (const [index, value] of values.entries()) {
+      shard.type({ 2: { [column]: value } })
+      expect(await merge()).toMatchObject({ code: 0, stderr: expect.not.stringContaining('you typed') })
+      const row = readCsv(cwd, 'out/canvas-0.1.csv').find(({ Student }) => Student === 'zoë')
+      expect(row?.[column]).toBe(expected[index])
+    }
+  })
+
+  it("can rename and delete the teacher's own column", async () => {
+    const { shard, merge, out } = openShard()
+    const findNotes = () => Object.entries(out.read()[2] ?? {}).filter(([, text]) => text === 'good')
+    shard.type({ 2: { Oral: 'good' } })
+    await merge()
+    shard.change(rename('Oral', 'Viva'))
+    await merge()
+    expect(findNotes()).toEqual([['Viva', 'good']])
+    shard.change((table) => dropColumn(table[0]?.indexOf('Viva') ?? 0)(table))
+    await merge()
+    expect(findNotes()).toEqual([])
+  })
+
+  it('outlives the merge of a freshly graded shard', async () => {
+    const { cwd, shard, merge, out } = openShard()
+    shard.type({ 2: { [echo]: '0.5', Note: 'oral exam' } })
+    await merge()
+    await gradeShard(cwd, 'fresh')
+    await merge('fresh')
+    expect(out.read()[2]).toMatchObject({ [echo]: '0.5', Note: 'oral exam' })
+  })
+
+  it('stops the merge if a copy that was open during the last one undoes it', async () => {
+    const { shard, merge } = openShard()
+    const open = shard.read()
+    shard.type({ 2: { [echo]: '0.5' } }, open)
+    await merge()
+    shard.type({}, open)
+    expect(await merge()).toMatchObject({ code: 2, stderr: expect.stringContaining('"0" in cell D4') })
+  })
+
+  it('is named if the merged gradebook overrules it, and counts again once both are cleared', async () => {
+    const { shard, merge, out } = openShard()
+    await merge()
+    for (const value of ['5', '']) {
+      out.type({ 2: { [echo]: value } })
+      await merge()
+    }
+    shard.type({ 2: { [echo]: '5' } })
+    expect((await merge()).stderr).toContain('you typed "" in the merged gradebook and "5" in a shard')
+    for (const value of ['', '5']) {
+      shard.type({ 2: { [echo]: value } })
+      await merge()
+    }
+    expect(out.grades()).toEqual(['10', '', '5'])
+  })
+
+  it.skipIf(isWindows || process.getuid?.() === 0)(
+    'needs a writable shard only while it is new',
+    async () => {
+      const { cwd, shard, merge, out } = openShard()
+      const mergeReadOnly = () => {
+        chmodSync(join(cwd, 'shard'), 0o555)
+        return merge().finally(() => chmodSync(join(cwd, 'shard'), 0o755))
+      }
+      expect((await mergeReadOnly()).code).toBe(0)
+      shard.type({ 2: { [echo]: '0.5' } })
+      const { code, stderr } = await mergeReadOnly()
+      expect([code, collapseWhitespace(stderr)]).toEqual([
+        3,
+        expect.stringContaining('gradebook.csv has edits'),
+      ])
+      expect(out.grades()).toEqual(['10', '', '0'])
+      await merge()
+      expect((await mergeReadOnly()).code).toBe(0)
+      expect(out.grades()).toEqual(['10', '', '0.5'])
+    },
+  )
 })
 
 it.for([

@@ -1,7 +1,8 @@
+import { join } from 'node:path'
 import { UserError } from '../../../../common/user-error.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
-import type { TypedCell } from '../../gradebook/typed-cells.ts'
-import { listLearners, listRetiredIds } from '../../intake/learners.ts'
+import type { TypedCell, TypedCells } from '../../gradebook/typed-cells.ts'
+import { type ClassLearner, listLearners, listRetiredIds } from '../../intake/learners.ts'
 import { readEdits, readGradebookRow } from '../../read-edits.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import type { ReportFolder } from '../../report-folder.ts'
@@ -29,13 +30,48 @@ export function keepEdits(folder: ReportFolder, next: ClassManifest): void {
     ids.every((id) => !retired.has(id) && nextNames.get(id) === name),
   )
   if (!isUpgraded && remaining.length === learners.length) return
-  const rows = remaining.map((learner) => readGradebookRow({ folder, manifest, typed }, learner))
+  rewriteGradebook(folder, manifest, typed, remaining)
+}
+
+function rewriteGradebook(
+  folder: ReportFolder,
+  manifest: ClassManifest,
+  typed: TypedCells,
+  learners: ClassLearner[],
+): void {
+  const rows = learners.map((learner) => readGradebookRow({ folder, manifest, typed }, learner))
   folder.write(gradebookFile, renderGradebookCsv(manifest.tasks, rows, typed.columns))
 }
 
-export function readShardEdits(shard: ReportFolder, next: ClassManifest): TypedCell[] {
+/** `isNew` marks an edit that no earlier run has read. */
+export type ShardCell = { cell: TypedCell; isNew: boolean }
+
+/**
+ * Returns the cells that were typed into a shard's gradebook. New edits are saved in the shard, so that the next merge can
+ * tell an undone edit from a freshly graded shard. A shard without any isn't locked or written, so it may be read-only.
+ */
+export async function keepShardEdits(
+  shard: ReportFolder,
+  next: ClassManifest,
+  lock?: () => Promise<ReportFolder>,
+): Promise<ShardCell[]> {
   const manifest = shard.readManifest()
-  return manifest?.shard ? readEdits(shard, manifest, next.tasks).typed.all : []
+  if (!manifest?.shard) return []
+  const lastSaved = shard.readTypedCells().all.at(-1)?.revision ?? 0
+  const { typed, isStamped } = readEdits(shard, manifest, next.tasks)
+  const cells = typed.all.map((cell) => ({ cell, isNew: cell.revision > lastSaved }))
+  if (isStamped && !cells.some(({ isNew }) => isNew)) return cells
+  // Another run may change the shard before we have its lock, so we read it again.
+  if (lock) return keepShardEdits(await lock().catch((error) => rejectUnwritable(shard, error)), next)
+  shard.saveTypedCells(typed)
+  rewriteGradebook(shard, manifest, typed, listLearners(manifest))
+  return cells
+}
+
+function rejectUnwritable({ path }: ReportFolder, error: unknown): never {
+  if (!(error instanceof UserError)) throw error
+  const message = `Can't merge: ${join(path, gradebookFile)} has edits that must be saved in its folder. ${error.message}`
+  throw new UserError(error.code, message, error.exitCode)
 }
 
 /** A cell that a shard and the merged report disagree on. The merged report's value counts. */
@@ -45,23 +81,26 @@ export type TypedConflict = { learner: string; column: string; kept: string; ign
 export function addShardEdits(
   folder: ReportFolder,
   manifest: ClassManifest,
-  cells: TypedCell[],
+  cells: ShardCell[],
 ): TypedConflict[] {
   const typed = folder.readTypedCells()
   const learners = new Map(
     listLearners(manifest).flatMap((learner) => learner.ids.map((id) => [id, learner])),
   )
   const conflicts: TypedConflict[] = []
-  for (const cell of cells) {
+  for (const { cell, isNew } of cells) {
     const learner = learners.get(cell.learner)
-    const current = learner && typed.find(learner, cell.kind, cell.column)
-    if (learner === undefined || (current?.value === cell.value && current.isCleared === cell.isCleared))
-      continue
-    if (current === undefined || current.isFromShard) typed.set(learner, { ...cell, isFromShard: true })
-    else if (!cell.isCleared && current.value !== cell.value) {
+    if (learner === undefined) continue
+    const current = typed.find(learner, cell.kind, cell.column)
+    const isSame = current?.value === cell.value
+    if (current?.isFromShard && isSame && current.isCleared === cell.isCleared) continue
+    // Once both are cleared, the shard can fill the cell again.
+    if (current === undefined || current.isFromShard || (current.isCleared && cell.isCleared))
+      typed.set(learner, { ...cell, isFromShard: true })
+    else if (isNew || !(isSame || cell.isCleared)) {
       const kept = current.isCleared ? '' : current.value
-      if (kept !== cell.value)
-        conflicts.push({ learner: learner.name, column: cell.column, kept, ignored: cell.value })
+      const ignored = cell.isCleared ? '' : cell.value
+      if (kept !== ignored) conflicts.push({ learner: learner.name, column: cell.column, kept, ignored })
     }
   }
   folder.saveTypedCells(typed)

@@ -9,7 +9,6 @@ import { requireTask } from '../../../../course/track/resolve-task.ts'
 import { formatPath, pluralize, sanitize } from '../../../../render/format/text.ts'
 import { gradebookFile } from '../../gradebook/columns.ts'
 import { parsePoints } from '../../gradebook/gradebook.ts'
-import type { TypedCell } from '../../gradebook/typed-cells.ts'
 import { checkCsvSize } from '../../intake/csv.ts'
 import { listPhantoms } from '../../intake/export-names.ts'
 import { listLookalikes } from '../../intake/lookalikes.ts'
@@ -21,7 +20,7 @@ import { lockReport } from '../../report-lock.ts'
 import { renderClassOverview } from '../../text/class-text.ts'
 import type { ClassInvocation } from './command.ts'
 import { gradeIntoReport, resolveSymlinks } from './grade-folder.ts'
-import { addShardEdits, keepEdits, readShardEdits } from './keep-edits.ts'
+import { addShardEdits, keepEdits, keepShardEdits, type ShardCell } from './keep-edits.ts'
 import { writeClassReport } from './write-report.ts'
 
 export async function run(invocation: ClassInvocation): Promise<number> {
@@ -46,12 +45,14 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   for (const { path } of shards) checkCsvSize(join(path, gradebookFile))
   const sheets = worksheets.map((file) => readWorksheet(resolve(cwd, file)))
   const report = await openReport(context, reportName)
-  let shardEdits: TypedCell[] = []
-  const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, (next) => {
-    shardEdits = shards.flatMap((shard) => readShardEdits(shard, next))
+  const shardEdits: ShardCell[][] = []
+  const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, async (next) => {
+    // Two merges must take the shards' locks in the same order, or each could wait for the other.
+    for (const shard of shards.toSorted((a, b) => (a.path < b.path ? -1 : 1)))
+      shardEdits.push(await keepShardEdits(shard, next, () => openReport(context, shard.path)))
     keepEdits(report, next)
   })
-  for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits))
+  for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits.flat()))
     context.notify(
       sanitize(
         `For ${learner}, ${column}, you typed "${kept}" in the merged gradebook and "${ignored}" in a shard's. The first counts.`,
