@@ -16,6 +16,7 @@ import {
   parseStamp,
   type RowStamp,
 } from './gradebook/columns.ts'
+import { toWrittenText } from './gradebook/escapes.ts'
 import { buildGradebookRow, defaultPoints, type GradebookRow } from './gradebook/gradebook.ts'
 import { selectResult } from './gradebook/policy.ts'
 import { hasId, indexLearners, isSameId, type LearnerFinder } from './gradebook/row-names.ts'
@@ -33,6 +34,8 @@ export type GradebookEdits = {
   isUpgraded: boolean
   /** Whether the stamps mark every typed cell. Until they do, undoing an edit makes the file look unedited. */
   isStamped: boolean
+  /** What to tell the teacher once the file is rewritten. */
+  notices: string[]
 }
 
 type Report = { folder: ReportFolder; manifest: ClassManifest; typed: TypedCells; learners: ClassLearner[] }
@@ -64,7 +67,30 @@ export function readEdits(
     typed: report.typed,
     isUpgraded: sheetRows[0]?.isUpgraded ?? false,
     isStamped: sheetRows.every(isRowStamped),
+    notices: describeRestored(path, sheetRows),
   }
+}
+
+/** We can't tell a spreadsheet's reformatting of a number from an edit, so we name the cells that we restore. */
+function describeRestored(path: string, rows: SheetRow[]): string[] {
+  const cells = rows.flatMap((at) => {
+    const { typed, learner, stamp, columns, row } = at
+    const saved = typed.find(learner, 'text', headings.id)
+    const id = saved && !saved.isCleared ? saved.value : learner.account?.id
+    return Object.entries({ [headings.name]: learner.name, [headings.id]: id }).flatMap(([heading, kept]) => {
+      const value = getCell(at, heading)
+      const isEdited = value !== kept && !stamp.textKeys.includes(getTextKey(heading, value))
+      if (!kept || !isEdited || !isSameId(kept, value)) return []
+      return `"${value}" to "${kept}" in cell ${nameCell(row, columns.indexOf(heading))}`
+    })
+  })
+  if (cells.length === 0) return []
+  return [
+    sanitize(
+      `A spreadsheet seems to have reformatted numbers in ${path}, so we restored ${formatList(cells, 20)}. ` +
+        'If you meant to change an ID that you typed, clear it, run the command again, and type the new one.',
+    ),
+  ]
 }
 
 const isRowStamped = ({ typed, learner, stamp }: SheetRow): boolean =>
@@ -81,7 +107,9 @@ function readSheet(report: Report, path: string, first: CsvRow, others: CsvRow[]
   const { manifest, learners, typed } = report
   const ours = [...listColumns(manifest.tasks), headings.stamp]
   const normalize = (heading: string): string => heading.toLowerCase().replace(/[\s_]+/g, ' ')
-  const cells = first.cells.map((cell) => ours.find((name) => normalize(name) === normalize(cell)) ?? cell)
+  const cells = first.cells.map(
+    (cell) => ours.find((name) => normalize(name) === normalize(cell)) ?? toWrittenText(cell),
+  )
   for (const [index, heading] of cells.entries())
     if (heading !== '' && cells.indexOf(heading) < index)
       reject({ path, row: first }, index, 'Another column has the same heading.')
@@ -318,7 +346,7 @@ const hadText = ({ textKeys }: RowStamp, column: string): boolean =>
 function applyText(sheetRow: SheetRow, index: number): void {
   const { typed, learners, columns, row, learner, stamp } = sheetRow
   const column = columns[index] ?? ''
-  const value = row.cells[index] ?? ''
+  const value = toWrittenText(row.cells[index] ?? '')
   const isId = column === headings.id
   const saved = typed.find(learner, 'text', column)
   if (saved && !saved.isCleared && (isId ? isSameId(saved.value, value) : saved.value === value)) return

@@ -10,6 +10,7 @@ import {
   headings,
   listColumns,
 } from '../gradebook/columns.ts'
+import { escapeCell, formulaStart } from '../gradebook/escapes.ts'
 import { type GradebookRow, stampRow } from '../gradebook/gradebook.ts'
 import type { AttemptHistory } from '../gradebook/policy.ts'
 import type { ClassRecord, ClassTask } from '../records/records.ts'
@@ -79,7 +80,7 @@ export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]
   const rows = gradebook.map((row) => {
     const rowStamp = stampRow(row, tasks, gradebook.length)
     const cells = new Map([
-      [name, row.learner.name],
+      [name, joinLines(row.learner.name)],
       [id, row.learner.account?.id],
       [total, row.total?.toString()],
       [late, formatLateTasks(row.lateTasks)],
@@ -89,7 +90,8 @@ export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]
     ])
     return columns.map((column) => cells.get(column) ?? '')
   })
-  return byteOrderMark + renderCsv([columns, ...rows])
+  // The teacher's own texts keep their line breaks.
+  return byteOrderMark + renderMultilineCsv([columns, ...rows])
 }
 
 /** Canvas takes a blank cell as erasing the grade, so this has one task, and only the learners who have a grade for it. */
@@ -112,15 +114,15 @@ export function renderSkippedCsv(files: SkippedFile[]): string {
 
 /** Cells hold learners' text, so each becomes one line with no terminal escapes, formulas or workflow commands. */
 export function renderCsv(rows: string[][]): string {
-  const escapeCell = (cell: string) =>
-    sanitize(cell)
-      .replaceAll('\n', ' ')
-      // In many locales, Excel splits cells at semicolons.
-      .replace(/;(?=[ "]{0,8}[=+\-@])/g, ";'")
-      .replaceAll('##[', '## [')
-  const cells = rows.map((row) => row.map(escapeCell))
-  return `${papaparse.unparse(cells, { escapeFormulae: /^\s*([=+\-@＝＋－＠]|::)/, newline: '\n' })}\n`
+  return renderMultilineCsv(rows.map((row) => row.map(joinLines)))
 }
+
+function renderMultilineCsv(rows: string[][]): string {
+  const cells = rows.map((row) => row.map(escapeCell))
+  return `${papaparse.unparse(cells, { escapeFormulae: formulaStart, newline: '\n' })}\n`
+}
+
+const joinLines = (cell: string): string => sanitize(cell).replaceAll('\n', ' ')
 
 /** One test suite for each learner and task. */
 export function buildClassSuites(records: ClassRecord[]): JunitSuite[] {

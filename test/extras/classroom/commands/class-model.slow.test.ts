@@ -428,7 +428,7 @@ function typeInShard(model: Model, file: string, id: number, grade: string, note
 
 const anyShardEdit = fc.tuple(
   fc.constantFrom('', '0', '0.5', 'EX'),
-  fc.constantFrom('', 'yes', '- ask\n- retry'),
+  fc.constantFrom('', 'yes', 'ask\n- retry'),
 )
 
 /** Edits a row of a shard several times, and merges after each. It leaves no grade that would stop a change of --points. */

@@ -231,6 +231,18 @@ describe("an edit of a shard's gradebook", () => {
     expect(findNotes()).toEqual([])
   })
 
+  it('can change a comment that we escaped, and is named if we restore it', async () => {
+    const { shard, merge, out } = openShard()
+    shard.type({ 2: { ID: '007', Note: '- late' } })
+    for (const _ of [1, 2]) await merge()
+    expect(out.read()[2]?.Note).toBe("'- late")
+    shard.type({ 2: { Note: 'on time' } })
+    await merge()
+    shard.type({ 2: { ID: '7' } })
+    expect(collapseWhitespace((await merge()).stderr)).toContain('"7" to "007" in cell B4')
+    expect(out.read()[2]).toMatchObject({ ID: '007', Note: 'on time' })
+  })
+
   it('outlives the merge of a freshly graded shard', async () => {
     const { cwd, shard, merge, out } = openShard()
     shard.type({ 2: { [echo]: '0.5', Note: 'oral exam' } })
@@ -379,7 +391,7 @@ it('reads names that lost their zeros, and still notices a sort without the last
   change(sort)
   expect(await run()).toMatchObject({ code: 2, stderr: expect.stringContaining('"102" in cell A2') })
   change(sort)
-  await run()
+  expect(collapseWhitespace((await run()).stderr)).toContain('"101" to "0101" in cell A2')
   expect(grades()).toEqual(['10', '3'])
 })
 
@@ -388,10 +400,30 @@ it("restores the IDs that a spreadsheet reformatted, but rejects another learner
   const { read, run, type } = openReport(cwd, 'out')
   await run()
   type({ 0: { ID: '1.23457E+14' }, 1: { ID: '7.00' } })
-  await run()
+  expect(collapseWhitespace((await run()).stderr)).toContain('"7.00" to "7" in cell B3')
   expect(read().map(({ ID }) => ID)).toEqual(['123456789012345', '7'])
   type({ 0: { ID: '7' } })
   expect(await run()).toMatchObject({ code: 2, stderr: expect.stringContaining('"7" in cell B2') })
+})
+
+it('names the cell of a typed ID whose zeros it restores, and lets the teacher drop them', async () => {
+  const { read, run, type } = openClass()
+  const typeId = async (ID: string) => {
+    type({ 1: { ID } })
+    const { stderr } = await run()
+    return [read()[1]?.ID, /we restored (.*?)\./.exec(collapseWhitespace(stderr))?.[1]]
+  }
+  expect(await typeId('00123')).toEqual(['00123', undefined])
+  expect(await typeId('123')).toEqual(['00123', '"123" to "00123" in cell B3'])
+  expect(await typeId('')).toEqual(['', undefined])
+  expect(await typeId('123')).toEqual(['123', undefined])
+})
+
+it("keeps the line breaks in the teacher's comments and headings", async () => {
+  const { read, run, type } = openClass()
+  type({ 1: { 'Oral\nexam': 'Asked:\n- why?\n\n- how?' } })
+  for (const folder of ['week1', 'late']) await run(folder)
+  expect(read()[1]?.['Oral\nexam']).toBe('Asked:\n- why?\n\n- how?')
 })
 
 it("has only the columns that Canvas's importer takes, after a byte order mark for Excel", () => {

@@ -58,7 +58,7 @@ export async function gradeIntoReport(
     version,
   })
   checkIsolation(isolation, !options.noRequireIsolation, context)
-  keepEdits(report, manifest)
+  keepEdits(report, manifest, context.notify)
   report.begin(manifest)
   if (layout === 'class')
     context.print(

@@ -8,11 +8,13 @@ import type { ClassManifest } from '../../records/records.ts'
 import type { ReportFolder } from '../../report-folder.ts'
 import { renderGradebookCsv } from '../../text/class-files.ts'
 
+type Notify = (message: string) => void
+
 /** Saves what the teacher typed into the gradebook. Call this before adding attempts, so that those count as later ones. */
-export function keepEdits(folder: ReportFolder, next: ClassManifest): void {
+export function keepEdits(folder: ReportFolder, next: ClassManifest, notify: Notify): void {
   const manifest = folder.readManifest()
   if (manifest === undefined) return
-  const { typed, isUpgraded } = readEdits(folder, manifest, next.tasks)
+  const { typed, isUpgraded, notices } = readEdits(folder, manifest, next.tasks)
   const retired = listRetiredIds(manifest, next)
   const learners = listLearners(manifest)
   for (const learner of learners)
@@ -31,6 +33,7 @@ export function keepEdits(folder: ReportFolder, next: ClassManifest): void {
   )
   if (!isUpgraded && remaining.length === learners.length) return
   rewriteGradebook(folder, manifest, typed, remaining)
+  for (const notice of notices) notify(notice)
 }
 
 function rewriteGradebook(
@@ -53,18 +56,20 @@ export type ShardCell = { cell: TypedCell; isNew: boolean }
 export async function keepShardEdits(
   shard: ReportFolder,
   next: ClassManifest,
+  notify: Notify,
   lock?: () => Promise<ReportFolder>,
 ): Promise<ShardCell[]> {
   const manifest = shard.readManifest()
   if (!manifest?.shard) return []
   const lastSaved = shard.readTypedCells().all.at(-1)?.revision ?? 0
-  const { typed, isStamped } = readEdits(shard, manifest, next.tasks)
+  const { typed, isStamped, notices } = readEdits(shard, manifest, next.tasks)
   const cells = typed.all.map((cell) => ({ cell, isNew: cell.revision > lastSaved }))
-  if (isStamped && !cells.some(({ isNew }) => isNew)) return cells
+  if (isStamped && notices.length === 0 && !cells.some(({ isNew }) => isNew)) return cells
   // Another run may change the shard before we have its lock, so we read it again.
-  if (lock) return keepShardEdits(await lock().catch((error) => rejectUnwritable(shard, error)), next)
+  if (lock) return keepShardEdits(await lock().catch((error) => rejectUnwritable(shard, error)), next, notify)
   shard.saveTypedCells(typed)
   rewriteGradebook(shard, manifest, typed, listLearners(manifest))
+  for (const notice of notices) notify(notice)
   return cells
 }
 

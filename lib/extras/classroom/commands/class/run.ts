@@ -49,8 +49,10 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
   const manifest = await mergeShards(shards, report, { points, worksheets: sheets, signal }, async (next) => {
     // Two merges must take the shards' locks in the same order, or each could wait for the other.
     for (const shard of shards.toSorted((a, b) => (a.path < b.path ? -1 : 1)))
-      shardEdits.push(await keepShardEdits(shard, next, () => openReport(context, shard.path)))
-    keepEdits(report, next)
+      shardEdits.push(
+        await keepShardEdits(shard, next, context.notify, () => openReport(context, shard.path)),
+      )
+    keepEdits(report, next, context.notify)
   })
   for (const { learner, column, kept, ignored } of addShardEdits(report, manifest, shardEdits.flat()))
     context.notify(

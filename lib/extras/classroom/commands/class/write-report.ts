@@ -44,7 +44,7 @@ export async function writeClassReport(
   const readGradebook = (): string => `${readIfExists(join(folder.path, gradebookFile))}`
   const before = readGradebook()
   // The teacher may have saved the gradebook while the class was being graded.
-  const { typed } = readEdits(folder, manifest)
+  const { typed, notices } = readEdits(folder, manifest)
   folder.saveTypedCells(typed)
   const { summaries, gradebook, typedGrades, withdrawn } = await writeLearners(
     folder,
@@ -65,6 +65,7 @@ export async function writeClassReport(
   )
   if (readGradebook() !== before) return writeClassReport(folder, manifest, signal, notify)
   gradebookCsv.commit()
+  for (const notice of notices) notify(notice)
   if (withdrawn.size > 0)
     notify(
       `An attempt no longer counts, because its row of --map changed: ${formatList([...withdrawn], 50)}.`,
