@@ -2,8 +2,8 @@ import { compareNaturally, groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
 import { checkIdentities } from './intake/learners.ts'
 import { addWorksheets, checkMoodleIds } from './intake/moodle.ts'
-import { joinMaps } from './records/maps.ts'
-import type { ClassManifest, ClassTask } from './records/records.ts'
+import { getMappedFiles, joinMaps } from './records/maps.ts'
+import type { ClassEntry, ClassManifest, ClassTask } from './records/records.ts'
 import { formatShard } from './records/shard.ts'
 
 /** Adds a run to the report that `previous` describes. Throws a UserError if they can't be combined. */
@@ -18,16 +18,23 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
   const entries = groupBy([...(previous?.entries ?? []), ...run.entries], ({ id, name, source }) =>
     JSON.stringify([id, name, source]),
   )
+  const maps = joinMaps([...(previous?.maps ?? []), ...(run.maps ?? [])])
+  // A name that was misspelled in `--map` loses its row once the map is corrected.
+  const isCurrent = ({ id, source, tasks, isOnlyMapped }: ClassEntry): boolean =>
+    !isOnlyMapped || tasks.some((task) => getMappedFiles(maps, { learner: id, task, source }) !== undefined)
   const joined: ClassManifest = {
     ...run,
     tasks: joinTasks([...(previous?.tasks ?? []), ...run.tasks]),
-    entries: [...entries.values()].map((same) => ({
-      ...same[0],
-      tasks: [...new Set(same.flatMap(({ tasks }) => tasks))],
-    })),
+    entries: [...entries.values()]
+      .map((same) => ({
+        ...same[0],
+        tasks: [...new Set(same.flatMap(({ tasks }) => tasks))],
+        isOnlyMapped: same.every(({ isOnlyMapped }) => isOnlyMapped) || undefined,
+      }))
+      .filter(isCurrent),
     emails: { ...previous?.emails, ...run.emails },
     assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
-    maps: joinMaps([...(previous?.maps ?? []), ...(run.maps ?? [])]),
+    maps,
     attempts: previous?.attempts ?? {},
     hasEarlierGradebook: undefined,
   }

@@ -174,13 +174,14 @@ function describeRun(
       tasks: settings,
     },
     tasks: settings,
-    entries: learners.map(({ id, displayName, account, prefix }) => ({
+    entries: learners.map(({ id, displayName, account, prefix, uploads }) => ({
       id,
       name: displayName,
       account,
       prefix,
       source,
       tasks: numbers,
+      isOnlyMapped: uploads.length === 0 || undefined,
     })),
     emails: {},
     worksheets,

@@ -27,7 +27,7 @@ export function listNewcomers(manifest: ClassManifest, previous: ClassManifest |
   return listLearners(manifest).flatMap(({ name, ids }) => (ids.some((id) => knownIds.has(id)) ? [] : name))
 }
 
-/** The IDs that no longer stand for the same row, because a worksheet has shown who is in a group. */
+/** The IDs that no longer stand for the same row, because a worksheet has shown who is in a group, or `--map` was corrected. */
 export function listRetiredIds(previous: ClassManifest, next: ClassManifest): Set<string> {
   const getKey = ({ ownId, role, source }: LearnerEntry): string =>
     role === 'member' ? ownId : `${source}/${ownId}`

@@ -89,6 +89,8 @@ const entrySchema = z.object({
   prefix: z.string(),
   /** The tasks that runs on that folder set out to grade. */
   tasks: z.array(taskNumberSchema),
+  /** Set if the learner has never had an upload in that folder, so that only `--map` names them. */
+  isOnlyMapped: z.literal(true).optional(),
 })
 
 const participantSchema = z.object({

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
@@ -89,13 +89,31 @@ describe('a corrected row', () => {
     expect(readGrades(cwd).verdicts).toMatchObject({ ada: 'passed', cy: 'passed' })
   })
 
-  it('leaves no grade for a learner whom only that row named', async () => {
+  const listRows = (cwd: string) => readCsv(cwd, 'out/gradebook.csv').map(({ Student }) => Student)
+
+  it('removes a learner whom only that row named, unless the teacher typed in their row', async () => {
     const cwd = createTempDir(files)
-    await gradeWithMap(cwd, 'cy,0.1,ada/main.ts')
+    await gradeWithMap(cwd, 'adda,0.1,ada/main.ts')
+    await gradeEcho(cwd)
+    expect(listRows(cwd)).toEqual(['ada', 'adda', 'bob'])
+    const file = join(cwd, 'out/gradebook.csv')
+    const original = readFileSync(file, 'utf8')
+    writeFileSync(file, original.replace('adda,,,1', 'adda,,,0.5'))
     expect(await gradeWithMap(cwd, 'ada,0.1,ada/main.ts')).toMatchObject({
-      code: 0,
-      verdicts: { cy: 'absent' },
+      code: 2,
+      stderr: expect.stringMatching(/no longer names adda.*you typed "0.5"/s),
     })
+    writeFileSync(file, original)
+    expect((await gradeWithMap(cwd, 'ada,0.1,ada/main.ts')).code).toBe(0)
+    expect(listRows(cwd)).toEqual(['ada', 'bob'])
+  })
+
+  it('keeps a learner who once had an upload', async () => {
+    const cwd = createTempDir(files)
+    await gradeEcho(cwd)
+    rmSync(join(cwd, 'in/bob'), { recursive: true })
+    await gradeWithMap(cwd, 'bob,0.1,../fixed.ts')
+    expect((await gradeWithMap(cwd, 'learner,task,file')).verdicts.bob).toBe('violated')
   })
 
   it("isn't inferred from a run without --map, or from another folder's map", async () => {
@@ -116,6 +134,7 @@ describe('a corrected row', () => {
     const cwd = createTempDir(files)
     for (const [learner, verdict] of [
       ['bob', 'passed'],
+      ['adda', 'violated'],
       ['ada', 'violated'],
     ]) {
       writeFileSync(join(cwd, 'map.csv'), `${learner},0.1,ada/main.ts`)
@@ -124,7 +143,11 @@ describe('a corrected row', () => {
           cwd,
         })
       await runWorkbench('class merge s1 s2 --report out', { cwd })
-      expect(readGrades(cwd).verdicts).toEqual({ ada: 'passed', bob: verdict })
+      expect(readGrades(cwd).verdicts).toEqual({
+        ada: 'passed',
+        bob: verdict,
+        adda: learner === 'adda' ? 'passed' : undefined,
+      })
     }
   })
 })

@@ -21,9 +21,11 @@ export function keepEdits(folder: ReportFolder, next: ClassManifest, notify: Not
     for (const { column, value } of typed.list(learner).filter((cell) => retired.has(cell.learner)))
       throw new UserError(
         'typed-for-group',
-        `The worksheet replaces the row of ${learner.name} with the rows of a group's members, ` +
+        (learner.entries.some(({ isOnlyMapped }) => isOnlyMapped)
+          ? `--map no longer names ${learner.name}, which removes that row, `
+          : `The worksheet replaces the row of ${learner.name} with the rows of a group's members, `) +
           `but you typed "${value}" there, under ${column}, so the report is unchanged. ` +
-          "Clear that cell, run the command again, and type it into the members' rows.",
+          'Clear that cell, run the command again, and type it where it belongs.',
       )
   folder.saveTypedCells(typed)
   // The run may rename or replace rows. The others can be read with either manifest, even if it's interrupted.
