@@ -54,7 +54,7 @@ export const createCluster: typeof api.createCluster = async (options) => {
   /** Warns at most once, and only a test that reads the trace. */
   function warnOfDroppedLogs(): void {
     if (hasWarned) return
-    const warning = describeDroppedLogs(trace, bundle)
+    const warning = describeDroppedLogs(trace)
     hasWarned = warning !== undefined
     if (warning !== undefined) process.emitWarning(warning, { code: 'logs-dropped' })
   }

@@ -1,15 +1,13 @@
 // The limits of a test cluster, and the errors and warnings that explain them.
 
-import { groupBy } from '../common/collections.ts'
 import { formatNumber, formatTime, formatTimeClause, pluralize } from '../common/format.ts'
 import { UserError } from '../common/user-error.ts'
+import { describeLogCut } from '../report/log-cut.ts'
 import type { Bundle } from '../runtime/program/bundle.ts'
 import type { CapName } from '../simulator/trace/event.ts'
 import {
-  defaultCaps,
   isLargeCluster,
   maxSmallClusterNodes,
-  maxStdioLogLines,
   type Plan,
   type ResourceCaps,
   type Topology,
@@ -111,24 +109,9 @@ export function findLimitError({ plan, events, end }: Trace): UserError | undefi
   )
 }
 
-/** Returns undefined if every node has room for more log lines. */
-export function describeDroppedLogs({ plan, events }: Trace, { kind }: Bundle): string | undefined {
-  const logs = events.filter((event) => event.kind === 'log')
-  const advice = "Log less, or read the nodes' state with cluster.request()."
-  const { logLines } = { ...defaultCaps, ...plan.caps }
-  const last = logs[logLines - 1]
-  if (last !== undefined)
-    return (
-      `cluster.trace keeps only the first ${formatNumber(logLines)} log lines, ` +
-      `so it omits any that were logged after ${formatTime(last.at)}. ${advice}`
-    )
-  if (kind === 'node-api') return undefined
-  const share = Math.ceil(maxStdioLogLines / plan.nodes.length)
-  for (const [node, lines] of groupBy(logs, (log) => log.node))
-    if (lines.length >= share)
-      return (
-        `cluster.trace keeps about ${pluralize(share, 'log line')} from each stdin/stdout node of this cluster, ` +
-        `so it may omit later lines from ${node}. ${advice}`
-      )
-  return undefined
+export function describeDroppedLogs({ logCut }: Trace): string | undefined {
+  return (
+    logCut &&
+    `cluster.trace is incomplete. ${describeLogCut(logCut)} Log less, or read the nodes' state with cluster.request().`
+  )
 }

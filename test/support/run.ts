@@ -22,7 +22,8 @@ export function simulateProgram(main: ProgramMain, overrides: Partial<Plan> = {}
 export function runPlan(main: ProgramMain, plan: Plan): Run {
   const recorder = createMemoryRecorder()
   const end = new Simulation(plan, createInProcessProgram(main), recorder).run()
-  const trace = { version: 1 as const, plan, events: recorder.events, end }
+  const { events, logCut } = recorder
+  const trace = { version: 1 as const, plan, events, end, ...(logCut && { logCut }) }
   return new Run(trace)
 }
 

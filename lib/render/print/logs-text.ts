@@ -1,7 +1,6 @@
-import { formatNumber } from '../../common/format.ts'
 import { sanitizeLog } from '../../common/sanitize.ts'
+import { describeLogCut } from '../../report/log-cut.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
-import { defaultCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { padEnd, wrap } from '../format/text.ts'
@@ -12,9 +11,10 @@ import { formatLogLocation } from '../viewer/logs.ts'
 export function renderLogs(task: string, trace: Trace, style: RenderOptions): string[] {
   const id = runIdForPlan(task, trace.plan)
   const logs = trace.events.filter((event) => event.kind === 'log')
-  if (logs.length === 0) return wrap(`Your program logged nothing in the run ${id}.`, style.width)
-  const nodeWidth = Math.max(...logs.map(({ node }) => node.length)) + 2
-  const longest = Math.max(...logs.map((log) => formatLogLocation(log).length))
+  const cut = trace.logCut && describeLogCut(trace.logCut)
+  if (logs.length === 0) return wrap(cut ?? `Your program logged nothing in the run ${id}.`, style.width)
+  const nodeWidth = Math.max(...new Set(logs.map(({ node }) => node.length))) + 2
+  const longest = Math.max(...new Set(logs.map((log) => formatLogLocation(log).length)))
   const locationWidth = longest === 0 ? 0 : longest + 2
   const indent = ' '.repeat(timeWidth + nodeWidth + locationWidth)
   const lines = logs.flatMap((log) => {
@@ -26,8 +26,5 @@ export function renderLogs(task: string, trace: Trace, style: RenderOptions): st
       .split('\n')
       .map((line, index) => (index === 0 ? prefix : indent) + line)
   })
-  const limit = trace.plan.caps?.logLines ?? defaultCaps.logLines
-  const exception = logs.length > limit ? ', and those of a handler that never returns' : ''
-  if (logs.length >= limit) lines.push(`A run keeps only its first ${formatNumber(limit)} logs${exception}.`)
-  return [style.paint('title', `Logs of the run ${id}`), ...lines]
+  return [style.paint('title', `Logs of the run ${id}`), ...lines, ...(cut ? wrap(cut, style.width) : [])]
 }

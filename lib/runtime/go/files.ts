@@ -9,7 +9,8 @@ const constants = {
   O_APPEND: 1024,
   O_DIRECTORY: 65_536,
 }
-const dummyFd = 3
+const fileFd = 3
+export const nullFd = 4
 const emptyFileStats = {
   dev: 0,
   ino: 0,
@@ -52,11 +53,13 @@ export class TransferBuffers {
   }
 }
 
-/** Files can't be read, and writes are discarded. */
+/** Files can't be read, and what is written to them becomes the node's logs. */
 export const fsStubs = {
   constants,
-  open: (_name: string, flags: number, _mode: number, callback: Callback) =>
-    flags & (constants.O_WRONLY | constants.O_RDWR) ? callback(null, dummyFd) : callback(createEnoent()),
+  open: (name: string, flags: number, _mode: number, callback: Callback) =>
+    flags & (constants.O_WRONLY | constants.O_RDWR)
+      ? callback(null, name === '/dev/null' ? nullFd : fileFd)
+      : callback(createEnoent()),
   fstat: (_fd: number, callback: Callback) => callback(null, emptyFileStats),
   mkdir: (_name: string, _mode: number, callback: Callback) => callback(null),
   close: (_fd: number, callback: Callback) => callback(null),

@@ -2,17 +2,19 @@ import { concatBytes } from './machine.ts'
 
 const noBytes = new Uint8Array()
 
-/** Splits a program's output into lines. */
+/** Splits a program's output into lines. Once a line has `maxLength` characters, later writes add nothing to it. */
 export class LineReader {
   readonly #decode: (bytes: Uint8Array) => string
   readonly #onLine: (line: string) => void
+  readonly #maxLength: number
   /** A write can end in the middle of a character. */
   #undecoded = noBytes
   #line = ''
 
-  constructor(decode: (bytes: Uint8Array) => string, onLine: (line: string) => void) {
+  constructor(decode: (bytes: Uint8Array) => string, onLine: (line: string) => void, maxLength = Infinity) {
     this.#decode = decode
     this.#onLine = onLine
+    this.#maxLength = maxLength
   }
 
   write(bytes: Uint8Array): void {
@@ -29,6 +31,11 @@ export class LineReader {
       start = newline + 1
       this.#onLine(line)
     }
-    this.#line += text.slice(start)
+    if (this.#line.length < this.#maxLength) this.#line += text.slice(start)
+  }
+
+  /** Ends a last line that has no newline. */
+  flush(): void {
+    if (this.#line !== '' || this.#undecoded.length > 0) this.write(Uint8Array.of(0x0a))
   }
 }

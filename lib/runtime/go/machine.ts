@@ -22,7 +22,7 @@ type Instance = { exports: { mem: { buffer: ArrayBuffer } } }
 /** The node incarnation that a machine is running. */
 export type GoHost = ProcessInfo & {
   readClock(): PreciseTime
-  /** Called for stdout (1) and stderr (2). */
+  /** Called for stdout (1), stderr (2) and files. */
   onWrite(fd: number, bytes: Uint8Array): void
   timers: GoTimers
   onExit(code: number): void
@@ -141,7 +141,7 @@ export class GoMachine {
   }
 
   #write(fd: number, bytes: Uint8Array): number {
-    if (fd === 1 || fd === 2) this.#host?.onWrite(fd, bytes)
+    if (fd !== 0) this.#host?.onWrite(fd, bytes)
     return bytes.length
   }
 

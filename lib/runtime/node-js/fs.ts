@@ -15,14 +15,19 @@ type Options = {
 type Range = { offset?: number; length?: number }
 
 const devices = ['/dev/stdin', '/dev/stdout', '/dev/stderr']
-const discardedFd = 3
+const nullFd = 3
 
 /**
  * Node's `fs` without storage, so that a program can keep a log file. Writes to stdout and stderr work. Other files
- * can be created in any folder, but their contents are discarded, so reads are unsupported.
+ * can be created in any folder, and their lines go to `onFileLine`. Nothing is stored, so reads are unsupported.
  */
-export function createFsShim(outputs: WritableShim[]): { fs: object; promises: object } {
+export function createFsShim(
+  outputs: WritableShim[],
+  onFileLine: (line: string) => void,
+): { fs: object; promises: object } {
   const paths = new Set(['/', '/tmp', ...devices])
+  const files = new Map<unknown, WritableShim>()
+  let lastFd = nullFd
 
   function openSync(file: unknown, flags: unknown = 'r'): number {
     const path = resolvePath(file)
@@ -30,13 +35,22 @@ export function createFsShim(outputs: WritableShim[]): { fs: object; promises: o
     if (!/^[aw]/.test(`${flags}`)) host.rejectFeature(`opening a file with the flag "${flags}"`)
     if (`${flags}`.includes('x') && paths.has(path)) throw createFileError('EEXIST', 'open', path)
     paths.add(path)
-    return discardedFd
+    if (path === '/dev/null') return nullFd
+    lastFd++
+    files.set(lastFd, new WritableShim(lastFd, onFileLine))
+    return lastFd
+  }
+
+  function closeFile(fd: number): void {
+    files.get(fd)?.flush()
+    files.delete(fd)
   }
 
   function write(fd: unknown, data: Data, encoding?: BufferEncoding): number {
     const isText = typeof data === 'string'
     const chunk = isText ? (encoding ? toBuffer(data, encoding) : data) : viewBytes(data, 'data')
     outputs.find((output) => output.fd === fd)?.write(chunk)
+    files.get(fd)?.write(chunk)
     return typeof chunk === 'string' ? new TextEncoder().encode(chunk).length : chunk.length
   }
 
@@ -61,7 +75,9 @@ export function createFsShim(outputs: WritableShim[]): { fs: object; promises: o
     const { encoding, flag = 'w' } = readOptions(options)
     if (typeof data === 'object' && data !== null && !ArrayBuffer.isView(data) && isIterable(data))
       host.rejectFeature('writing an iterable to a file')
-    write(typeof file === 'number' ? file : openSync(file, flag), data, encoding)
+    const fd = typeof file === 'number' ? file : openSync(file, flag)
+    write(fd, data, encoding)
+    if (fd !== file) closeFile(fd)
   }
 
   function mkdirSync(folder: unknown, options?: Options): string | undefined {
@@ -75,7 +91,7 @@ export function createFsShim(outputs: WritableShim[]): { fs: object; promises: o
   function createWriteStream(file: unknown, options?: Options | BufferEncoding): object {
     const { encoding = 'utf8', flags = 'w', fd = openSync(file, flags) } = readOptions(options)
     const { stream } = new WritableShim(fd, (line) => write(fd, `${line}\n`))
-    if (fd !== discardedFd && !/^utf-?8$/i.test(encoding)) stream.setDefaultEncoding(encoding)
+    if (fd < nullFd && !/^utf-?8$/i.test(encoding)) stream.setDefaultEncoding(encoding)
     queueMicrotask(() => {
       // Only a stream that the program has used for more than `write` can have listeners.
       if (!Object.hasOwn(stream, '_events')) return
@@ -102,7 +118,8 @@ export function createFsShim(outputs: WritableShim[]): { fs: object; promises: o
     openSync,
     closeSync(fd: number): void {
       checkInteger('fd', fd, 0, 2 ** 31 - 1)
-      if (fd < discardedFd) host.rejectFeature(`closing ${devices[fd]} with fs.closeSync`)
+      if (fd < nullFd) host.rejectFeature(`closing ${devices[fd]} with fs.closeSync`)
+      closeFile(fd)
     },
     unlinkSync(file: unknown): void {
       if (!paths.delete(resolvePath(file))) throw createFileError('ENOENT', 'unlink', `${file}`)

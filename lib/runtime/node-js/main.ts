@@ -7,6 +7,7 @@ import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import { maxStdioLogLines } from '../../simulator/trace/plan.ts'
 import type { LoadedProgram, MessageReceiver, ProcessInfo, ProgramFactory } from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
+import { host } from './host.ts'
 import { startProcess } from './process.ts'
 
 export { loadModule } from './modules.ts'
@@ -48,7 +49,7 @@ export function run(
   runtime: NodeRuntime,
   processInfo: ProcessInfo,
 ): LoadedProgram {
-  const maxLogLines = maxStdioLogLines / port.nodeIds.length
+  const maxLogLines = Math.ceil(maxStdioLogLines / port.nodeIds.length)
   let exported: unknown
   let logLineCount = 0
   let activity = startupLabel
@@ -64,7 +65,12 @@ export function run(
     processInfo,
     onStdoutLine: (line) => void (trial ?? node.handleLine(line)),
     log: (text) => void (trial ?? port.log(text)),
-    shouldLog: () => logLineCount++ < maxLogLines,
+    onFileLine: (line) => void (trial ?? host.offerLog(line)),
+    shouldLog() {
+      if (logLineCount++ < maxLogLines) return true
+      if (trial === undefined) host.dropLog(maxLogLines)
+      return false
+    },
     defer: (task) => queueMicrotask(() => runGuarded(task)),
     exit(call) {
       const error = new Error(`called ${call}, but a node must keep running`)

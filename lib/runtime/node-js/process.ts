@@ -17,6 +17,7 @@ type ProcessOptions = {
   id: string
   processInfo: ProcessInfo
   onStdoutLine(line: string): void
+  onFileLine(line: string): void
   log(text: string): void
   /** Counts a log line, and returns false once the limit is reached. */
   shouldLog(): boolean
@@ -53,7 +54,7 @@ export function startProcess(options: ProcessOptions) {
   })
   let files: ReturnType<typeof createFsShim> | undefined
   const getFiles = () => {
-    files ??= createFsShim([output, stderr])
+    files ??= createFsShim([output, stderr], options.onFileLine)
     return files
   }
   Object.assign(moduleFactories, {

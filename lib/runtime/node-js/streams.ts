@@ -4,6 +4,9 @@ import { host, packageProcess } from './host.ts'
 
 type Chunk = string | Uint8Array
 
+/** A file that never gets a newline mustn't fill the memory. */
+const maxPartialFileLineLength = 10_000
+
 /**
  * An object with `fields` that becomes a readable-stream instance when a program uses any other property. Most nodes
  * only pass stdin to readline and call `write`, and loading the package for each of them would slow down grading.
@@ -82,7 +85,7 @@ export class StdinShim {
   }
 }
 
-/** Splits the output to stdout, stderr or a discarded file into lines. */
+/** Splits the output to stdout, stderr or a file into lines. */
 export class WritableShim {
   readonly stream: Writable
   readonly fd: number
@@ -102,11 +105,19 @@ export class WritableShim {
       if (typeof callback === 'function') packageProcess.nextTick(() => callback())
       return true
     }
+    const final = (callback: () => void) => {
+      if (this.#isFile) this.flush()
+      callback()
+    }
     const setDefaultEncoding = (encoding: string) =>
       /^utf-?8$/i.test(encoding)
         ? this.stream
         : host.rejectFeature(`the default encoding "${encoding}" in an output stream`)
-    this.stream = createLazyStream('Writable', { fd, write, setDefaultEncoding }, { write })
+    this.stream = createLazyStream('Writable', { fd, write, setDefaultEncoding }, { write, final })
+  }
+
+  get #isFile(): boolean {
+    return this.fd > 2
   }
 
   get partialLine(): string {
@@ -117,5 +128,11 @@ export class WritableShim {
     const lines = `${this.#line}${this.#decode(chunk)}`.split('\n')
     this.#line = lines.pop() ?? ''
     for (const line of lines) this.#onLine(line)
+    if (this.#isFile && this.#line.length > maxPartialFileLineLength) this.flush()
+  }
+
+  /** Ends a last line that has no newline. */
+  flush(): void {
+    if (this.#line !== '') this.write('\n')
   }
 }

@@ -32,6 +32,8 @@ export type HostBridge = Omit<NodeHost, 'send' | 'reportOversizedMessage' | 'set
   setTimer(timer: number, ms: number): string | undefined
   /** `stack` is the stack trace of the call. */
   log(text: string, stack?: string): string | undefined
+  /** Whether the run has room for another log line. If not, it records that its logs were cut off. */
+  admitLog(): boolean
   /** Whether the run is being repeated to diagnose a hang, so that lines beyond a log limit should go to `watchLog`. */
   watchesLogs(): boolean
   watchLog(text: string, stack?: string): void
@@ -84,8 +86,8 @@ export type WasmContext = {
 }
 
 /** What the realm gives to go/main.ts. */
-export type GoContext = Pick<NodeJsHost, 'watchesLogs' | 'watchLog'> &
-  Pick<HostBridge, 'decodeUtf8'> & { wasm: WasmContext; processInfo: ProcessInfo }
+export type GoContext = Pick<NodeJsHost, 'offerLog'> &
+  Pick<HostBridge, 'decodeUtf8' | 'keepsLibraryLogs'> & { wasm: WasmContext; processInfo: ProcessInfo }
 
 /** What runs a stdin/stdout program: the Node.js shim, or the export of go/main.ts with the compiled program. */
 export type StdioShim =
@@ -112,6 +114,9 @@ export type NodeJsHost = {
   hash: HostBridge['hash']
   watchesLogs: HostBridge['watchesLogs']
   watchLog(text: string): void
+  /** Logs the line if the run has room. Unlike with `NodePort.log`, no number of lines ends the run. */
+  offerLog(text: string): void
+  dropLog(nodeLimit: number): void
   /** Ends the run, because the program needs something that the sandbox lacks. */
   rejectFeature(feature: string): never
 }

@@ -79,14 +79,13 @@ export function boot(bridge: HostBridge): RealmInstance {
       return incarnation.installShim(shim.create).run(program, port, runtime, processInfo)
     // `shim` is a host object, so it mustn't become `this`.
     const { run, module } = shim
-    const { watchesLogs, watchLog } = incarnation.shimHost
     const decodeUtf8 = (bytes: Uint8Array) => callHost(() => bridge.decodeUtf8(bytes))
     const context = {
       wasm: createWasmContext(module),
       processInfo,
       decodeUtf8,
-      watchesLogs,
-      watchLog,
+      offerLog: incarnation.shimHost.offerLog,
+      keepsLibraryLogs: bridge.keepsLibraryLogs,
     }
     return { kind: 'stdio', receiver: run(program, port, runtime, context) }
   }
@@ -210,6 +209,11 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     watchesLogs: () => callHost(bridge.watchesLogs),
     watchLog: (text) =>
       callHost(() => bridge.watchLog(`${text}`, isJavaScript() ? captureShortStack() : undefined)),
+    offerLog(text) {
+      if (callHost(bridge.admitLog)) port.log(text)
+      else if (shimHost.watchesLogs()) shimHost.watchLog(text)
+    },
+    dropLog: (nodeLimit) => callHost(() => bridge.dropLog(+nodeLimit)),
   }
 
   return {

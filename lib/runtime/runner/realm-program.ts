@@ -286,6 +286,13 @@ function createBridge(
         host.log(text, findFrame(stack))
       }),
     keepsLogs: logWatcher ? () => host.keepsLogs() || logWatcher.watchesLogs : host.keepsLogs,
+    admitLog() {
+      const hasRoom = host.keepsLogs()
+      if (!hasRoom) host.dropLog()
+      return hasRoom
+    },
+    dropLog: host.dropLog,
+    keepsLibraryLogs: host.keepsLibraryLogs,
     watchesLogs: () => logWatcher?.watchesLogs === true,
     watchLog,
     hash: (algorithm, bytes) => hash(algorithm, Buffer.from(bytes, 'latin1')),

@@ -3,6 +3,7 @@ import type { Recorder } from '../../simulator/cluster/recorder.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import { minLazyLength } from '../../simulator/trace/lazy-body.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
+import type { LogCut } from '../../simulator/trace/trace.ts'
 import { BodyBlockWriter } from '../sandbox/body-blocks.ts'
 import { type PackedEvents, packEvent } from '../sandbox/event-packing.ts'
 import {
@@ -124,6 +125,10 @@ export class StreamingRecorder implements Recorder {
     this.#send({ kind: 'at-cap', end })
     const answer = readAnswer()
     return typeof answer === 'object' ? answer : undefined
+  }
+
+  cutLogs(cut: LogCut): void {
+    this.#write({ kind: 'log-cut', cut })
   }
 
   end(end: RunEnd): void {

@@ -2,6 +2,7 @@ import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { Executable } from '../program/bundle.ts'
+import type { LogCut } from '../../simulator/trace/trace.ts'
 import type { ProbedCall } from '../program/probe-api.ts'
 import type { Environment } from '../realm/bridge.ts'
 import type { BodyBlock } from './body-blocks.ts'
@@ -56,6 +57,7 @@ export type RunnerMessage =
   | { kind: 'at-cap'; end: RunEnd }
   /** The runner blocks for a `RunnerAnswer` here too. */
   | { kind: 'checkpoint' }
+  | { kind: 'log-cut'; cut: LogCut }
   /** Watch mode only: sent before each call. */
   | { kind: 'call'; call: RunnerCall }
   /** Watch mode only: a line that the running call logged, in case it never returns. This doesn't count as progress. */

@@ -1,6 +1,6 @@
 import { type Cutoff, createCutoffEnd, type RunEnd, type TraceEvent } from '../../simulator/trace/event.ts'
 import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
+import type { LogCut, Trace } from '../../simulator/trace/trace.ts'
 import type { ProbedCall } from '../program/probe-api.ts'
 import { EventUnpacker } from './event-packing.ts'
 import type {
@@ -27,6 +27,7 @@ export type RunnerOutput = {
   /** A deterministic estimate of the time that the run took, in events. It only grows as a run goes on. */
   work: number
   events: TraceEvent[]
+  logCut?: LogCut | undefined
   probedCalls: ProbedCall[]
   /** In watch mode, the latest call, what it has logged since the last of `events`, and where it may be looping. */
   call?: RunnerCall | undefined
@@ -118,6 +119,11 @@ export class OutputReader {
       case 'checkpoint':
         void this.#answerAtCheckpoint()
         return undefined
+      case 'log-cut': {
+        const { at, limit, scope } = message.cut
+        output.logCut = { at: Number(at), limit: Number(limit), scope: scope === 'node' ? 'node' : 'run' }
+        return undefined
+      }
       case 'call':
         output.call = message.call
         output.callLogs = []
@@ -202,6 +208,7 @@ export class OutputReader {
     this.#end = undefined
     this.output.plan = plan
     this.output.events = this.#unpacker.events
+    this.output.logCut = undefined
     this.output.probedCalls = []
   }
 

@@ -48,14 +48,19 @@ export async function runWithRetry(
   })
   const isFinal =
     first.kind === 'ended' || first.kind === 'abandoned' || (first.kind === 'out-of-memory' && isLarge)
-  if (isFinal) return buildTrace(first, request.runner, context)
+  if (isFinal) return addLogCut(await buildTrace(first, request.runner, context), first)
 
   request.runner.kill()
   if (request.isUnwanted?.()) return buildTrace({ ...first, kind: 'abandoned' }, request.runner, context)
   // Free the events before the rerun produces them again.
   first.events.length = 0
   const second = await rerun('calls')
-  return buildTrace(second.result, second.runner, context)
+  return addLogCut(await buildTrace(second.result, second.runner, context), second.result)
+}
+
+/** A runner can be ahead of a run that was stopped from outside, so its cut may come after the end. */
+function addLogCut(run: TracedRun, { logCut }: RunnerResult): TracedRun {
+  return logCut && logCut.at <= run.trace.end.at ? { ...run, trace: { ...run.trace, logCut } } : run
 }
 
 /** Sends a program and a plan to a runner, and waits until the run ends, the runner exits, or the watchdog gives up. */

@@ -33,6 +33,10 @@ export class ResourceBudget {
     return this.#caps.messageBytes
   }
 
+  get maxLogLines(): number {
+    return this.#caps.logLines
+  }
+
   get keepsLogs(): boolean {
     return this.#logLines < this.#caps.logLines
   }

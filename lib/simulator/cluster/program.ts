@@ -27,6 +27,10 @@ export type NodeHost = {
   log(text: string, frame?: string): void
   /** False if the next log would be discarded, so formatting it would be wasted. */
   keepsLogs(): boolean
+  /** Reports a line that never reached `log`, because of the run's limit, or else because of the node's `nodeLimit`. */
+  dropLog(nodeLimit?: number): void
+  /** See `Plan`. */
+  keepsLibraryLogs: boolean
   fail(failure: UncaughtError): void
   dropMessage(reason: DiscardReason): void
 }

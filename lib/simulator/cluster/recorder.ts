@@ -1,5 +1,6 @@
 import type { RunEnd, TraceEvent } from '../trace/event.ts'
 import type { ResourceCaps } from '../trace/plan.ts'
+import type { LogCut } from '../trace/trace.ts'
 
 type DistributiveOmit<E, Field extends string> = E extends unknown ? Omit<E, Field> : never
 
@@ -15,6 +16,8 @@ export type Recorder = {
   raiseCaps?(end: RunEnd): ResourceCaps | undefined
   /** Checked between calls into the program. If it returns true, the run ends. */
   shouldStop?(): boolean
+  /** Called for the first log line that is discarded, and again when that run is extended. */
+  cutLogs?(cut: LogCut): void
   /** Called once per run, and again after each extension. */
   end(end: RunEnd): void
   /** Precedes each call into the program, so that a watchdog can distinguish a hung program from a slow one. */
@@ -23,7 +26,7 @@ export type Recorder = {
   beforeRead?(node: string, activity: string, at: number): void
 }
 
-export function createMemoryRecorder(): Recorder & { events: TraceEvent[] } {
+export function createMemoryRecorder(): Recorder & { events: TraceEvent[]; logCut?: LogCut } {
   const events: TraceEvent[] = []
   return {
     events,
@@ -33,6 +36,9 @@ export function createMemoryRecorder(): Recorder & { events: TraceEvent[] } {
       recorded.id = id
       events.push(recorded)
       return id
+    },
+    cutLogs(cut) {
+      this.logCut = cut
     },
     end() {},
     heartbeat() {},

@@ -12,6 +12,7 @@ import {
 } from '../trace/event.ts'
 import { listWrittenKeys } from '../trace/observed-keys.ts'
 import { listDocumentedPolls, type Plan } from '../trace/plan.ts'
+import type { LogCut } from '../trace/trace.ts'
 import { type ExceededCap, ResourceBudget, raisableCaps } from './budget.ts'
 import { createRecordedCause, type EventCause, TimerCause, toCauseField } from './cause.ts'
 import { CrashAfterSend, type InFlightMessage } from './crash-after-send.ts'
@@ -44,6 +45,7 @@ export class Simulation implements SimContext {
   readonly #readLabel: string | undefined
   #nextMessageId = 0
   #end: RunEnd | undefined
+  #logCut: LogCut | undefined
   #activity = startupLabel
   /** The message being handled. Its `causeId` is the deliver event. */
   #receiving: InFlightMessage | undefined
@@ -78,6 +80,7 @@ export class Simulation implements SimContext {
   /** Continues a finished run. The result is guaranteed to match a run of the whole plan only if it finishes again. */
   extend(extension: PlanExtension): RunEnd {
     this.#end = undefined
+    if (this.#logCut) this.#recorder.cutLogs?.(this.#logCut)
     // Starting a client counts toward the event cap.
     for (let added = this.#scheduler.extend(extension); added > 0; added--) this.#countEvent()
     return this.#runToEnd()
@@ -264,7 +267,18 @@ export class Simulation implements SimContext {
     const details = frame === undefined ? {} : { frame }
     if (kept)
       this.#record({ kind: 'log', node: node.id, text, ...details, ...toCauseField(node.cause?.resolveId()) })
+    else this.onLogDropped()
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
+  }
+
+  onLogDropped(nodeLimit?: number): void {
+    if (this.#logCut !== undefined || this.#end !== undefined) return
+    const at = this.#nowMs
+    this.#logCut =
+      nodeLimit === undefined
+        ? { at, limit: this.#budget.maxLogLines, scope: 'run' }
+        : { at, limit: nodeLimit, scope: 'node' }
+    this.#recorder.cutLogs?.(this.#logCut)
   }
 
   onError(node: SimNode, { during, error, stack }: UncaughtError): void {

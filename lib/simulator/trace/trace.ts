@@ -8,11 +8,16 @@ export type Trace = {
   plan: Plan
   events: TraceEvent[]
   end: RunEnd
+  /** Set if the program logged more than the run kept. */
+  logCut?: LogCut
   /** Only for a failed real-time run: messages that each cause the next, without end. Empty if none were found. */
   messageLoop?: RepeatedMessage[]
   /** Only in real time: a node's first stack trace on stderr, unless `end` quotes it. */
   stackTrace?: LoggedStackTrace
 }
+
+/** When the first line was discarded. `limit` counts the lines of the whole run, or those of one node's `console`. */
+export type LogCut = { at: number; limit: number; scope: 'run' | 'node' }
 
 /** `count` is the number of copies in the run. */
 export type RepeatedMessage = Message & { count: number }

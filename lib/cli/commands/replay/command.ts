@@ -24,6 +24,10 @@ export const replayCommand = {
   options: {
     file,
     logs,
+    libraryLogs: {
+      flags: '--library-logs',
+      help: "like --logs, with the Go library's Received and Sent lines",
+    },
     star: { flags: '--star <id>', help: 'explain this missed star' },
     diagram: { flags: '--diagram', help: 'print the whole run as a space-time diagram' },
     inspect: { flags: '--inspect', help: 'wait for VS Code or Chrome DevTools; not sandboxed' },

@@ -27,6 +27,9 @@ import { createViewer } from '../../../render/viewer/viewer-state.ts'
 import { createCrashCheck } from '../../../report/crash-check.ts'
 import { findLeadingCheck, type Report } from '../../../report/report.ts'
 import { Run } from '../../../rules/checks/run.ts'
+import { runBundle } from '../../../rules/grader/run-plans.ts'
+import type { Bundle } from '../../../runtime/program/source-location.ts'
+import { withLibraryLogs } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { findLastFailure, findLastStarMiss } from '../../../submission/load-runs.ts'
 import { getExitCode } from '../../process/exit-code.ts'
@@ -46,10 +49,10 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
   const [, problemTask] = /^(.+)-problem$/.exec(args[0] ?? '') ?? []
   if (problemTask !== undefined) return replayProblem(problemTask, invocation)
   const resolved = await resolveRun({ ...invocation, args: [findRunId(invocation)] })
-  const { report, featuredRun } = await (options.inspect
+  const { report, featuredRun, bundle } = await (options.inspect
     ? inspectReplay(resolved, invocation)
     : resolved.rerun())
-  if (featuredRun) printDetails(report.task, featuredRun, invocation)
+  if (featuredRun) await printDetails(report.task, featuredRun, invocation, bundle)
   const table = featuredRun ? renderTable(report, featuredRun, context.style) : []
   if (table.length > 0) context.print(...table, '')
   // A run that was shrunk for a star isn't judged by the other checks.
@@ -107,7 +110,7 @@ async function replayProblem(name: string, invocation: ReplayInvocation): Promis
   const task = resolveTask(name, context)
   const problem = await loadProblem(task, locateWorkspace(context.cwd), openSandbox(context))
   const { trace, failure } = problem
-  printDetails(task.number, trace, invocation)
+  await printDetails(task.number, trace, invocation)
   const table = problem.example
     ? renderProblemTable(problem, style)
     : renderPrintedTable(createViewer(trace, failure), style)
@@ -127,19 +130,26 @@ async function replayPlanFile(invocation: ReplayInvocation): Promise<number> {
   const result = await (options.inspect ? inspectReplay(resolved, invocation) : resolved.rerun())
   const { task, file } = resolved
   const { featuredRun } = result
-  if (featuredRun) printDetails(task.number, featuredRun, invocation)
+  if (featuredRun) await printDetails(task.number, featuredRun, invocation, result.bundle)
   context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
   if (result.outcome.kind === 'error') return getExitCode([result.outcome.error])
   if (result.challenge) return { survived: 0, won: 1, stopped: 1, illegal: 2 }[result.challenge.verdict.kind]
   return isFailedOutcome(result.outcome) ? 1 : 0
 }
 
-function printDetails(
+async function printDetails(
   task: string,
   trace: Trace,
-  { options, context: { print, style } }: ReplayInvocation,
-): void {
-  if (options.logs) print(...renderLogs(task, trace, style), '')
+  { options, context }: ReplayInvocation,
+  bundle?: Bundle,
+): Promise<void> {
+  const { print, style } = context
+  // No trace has the library's lines unless its plan asks for them, so the run is repeated.
+  const [logged = trace] =
+    options.libraryLogs && bundle
+      ? await runBundle(openSandbox(context), bundle, [withLibraryLogs(trace.plan)])
+      : []
+  if (options.logs || options.libraryLogs) print(renderLogs(task, logged, style).join('\n'), '')
   if (!options.diagram) return
   const run = new Run(trace)
   const { header, blocks } = renderTimeline(listTimeline(run), run, style)

@@ -1,10 +1,11 @@
+import { LibraryLogFilter } from '../../../runtime/program/library-logs.ts'
 import type { NodeHost, ProgramInstance } from '../../../simulator/cluster/program.ts'
 import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { copyBody } from '../../../simulator/protocol/json-copy.ts'
 import { type Body, isClient, isService, type Message } from '../../../simulator/protocol/message.ts'
 import { escapeLineSeparators, protocolViolation } from '../../../simulator/protocol/parse-line.ts'
 import type { DataRace, RacingAccess } from '../../../simulator/trace/event.ts'
-import { defaultCaps } from '../../../simulator/trace/plan.ts'
+import { defaultCaps, type Plan } from '../../../simulator/trace/plan.ts'
 import { FirstStackTrace } from './first-stack-trace.ts'
 import { addSourceLine, RaceReportParser } from './race-reports.ts'
 import { StatePoller } from './state-poller.ts'
@@ -51,12 +52,14 @@ export class ProcessNode implements ProgramInstance {
 
   constructor(
     id: string,
-    nodeIds: string[],
+    { nodes: nodeIds, caps, keepsLibraryLogs }: Plan,
     command: SpawnCommand,
     { interrupt, onRace, skipsIdlePolls }: ProcessNodeHost,
   ) {
     this.id = id
     this.#interrupt = interrupt
+    const library = new LibraryLogFilter(id)
+    const maxLogLines = caps?.logLines ?? defaultCaps.logLines
     const races = new RaceReportParser()
     const reportRace = (accesses: RacingAccess[] | undefined) =>
       accesses &&
@@ -66,8 +69,9 @@ export class ProcessNode implements ProgramInstance {
       onStderrLine: (line) => {
         reportRace(races.add(line))
         this.stackTrace.add(line)
-        // Maelstrom's libraries log every message, and a trace keeps only the first lines.
-        if (this.#logLineCount++ < defaultCaps.logLines) this.#enqueue(() => this.#host?.log(line))
+        if (library.matches(line) && !keepsLibraryLogs) return
+        // A trace keeps only the first lines. One more lets it record that the rest were cut off.
+        if (this.#logLineCount++ <= maxLogLines) this.#enqueue(() => this.#log(line))
       },
       onExit: (description) => {
         reportRace(races.finish())
@@ -82,7 +86,10 @@ export class ProcessNode implements ProgramInstance {
         fail: (error, during) => this.#fail((error as Error).message, during),
       },
       {
-        writeLine: (line) => this.child.write(escapeLineSeparators(line)),
+        writeLine: (line) => {
+          library.expectInput()
+          this.child.write(escapeLineSeparators(line))
+        },
         after: (ms, task) => setTimeout(() => this.#enqueue(task), ms).unref(),
         describeSilence: () => this.child.describeSilence(),
       },
@@ -226,6 +233,12 @@ export class ProcessNode implements ProgramInstance {
     if (copied.kind === 'copied') host.send(dest, copied.body, copied.size, msgId, inReplyTo)
     else if (copied.kind === 'too-large') host.reportOversizedMessage()
     else this.#fail(copied.detail)
+  }
+
+  /** Discarded lines don't count toward the cap that ends a run. */
+  #log(line: string): void {
+    if (this.#host?.keepsLogs()) this.#host.log(line)
+    else this.#host?.dropLog()
   }
 
   #fail(error: string, during = protocolViolation): void {

@@ -105,6 +105,7 @@ export class RealTimeRun {
       { create: (host) => this.#create(host), usesStdio: true },
       {
         record: (event) => this.#record(event),
+        cutLogs: (cut) => this.#recorder.cutLogs?.(cut),
         end: (end) => {
           this.#end ??= end
         },
@@ -179,8 +180,16 @@ export class RealTimeRun {
       ? normalizeRealTimeEvents(this.#recorder.events, plan, this.#sharedPolls)
       : this.#recorder.events
     const stackTrace = this.#findStackTrace()
+    const { logCut } = this.#recorder
     return {
-      trace: { version: 1, plan, events, end: this.#end as RunEnd, ...(stackTrace && { stackTrace }) },
+      trace: {
+        version: 1,
+        plan,
+        events,
+        end: this.#end as RunEnd,
+        ...(stackTrace && { stackTrace }),
+        ...(logCut && { logCut }),
+      },
       lateMs: {
         p99: quantile(this.#lateness, 0.99) ?? 0,
         max: Math.max(quantile(this.#lateness, 1) ?? 0, this.#maxCpuWaitMs),
@@ -281,7 +290,7 @@ export class RealTimeRun {
   }
 
   #spawn(id: string): ProcessNode {
-    const node = new ProcessNode(id, this.#plan.nodes, this.#command, {
+    const node = new ProcessNode(id, this.#plan, this.#command, {
       interrupt: (action) => {
         if (this.#end !== undefined) return
         this.#advance()

@@ -4,6 +4,7 @@ import { abbreviateLine } from '../../../common/abbreviate.ts'
 import { formatNumber, formatTime } from '../../../common/format.ts'
 import { sanitizeLog } from '../../../common/sanitize.ts'
 import { listLogs } from '../../../render/viewer/logs.ts'
+import { describeLogCut } from '../../../report/log-cut.ts'
 import { Run } from '../../../rules/checks/run.ts'
 import type { PageEvent } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
@@ -34,6 +35,7 @@ export function pickPageEvents(
       .sort((a, b) => a.order - b.order)
       .map(({ item }) => item)
   }
+  if (trace.logCut && trace.logCut.at <= until) omit(describeLogCut(trace.logCut))
   const run = new Run(trace, index)
   const logs = pick(listLogs(run), maxLogs, 'logs').map(({ id, at, node, text }) => ({
     id,

@@ -2,10 +2,12 @@ import { Box } from 'ink'
 import { useMemo } from 'react'
 import { listRecentEntries } from '../../../analysis/explain/timeline.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { wrap } from '../../../render/format/text.ts'
 import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts'
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../render/pictures/logs-pane.ts'
 import { listLogs } from '../../../render/viewer/logs.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import { describeLogCut } from '../../../report/log-cut.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
@@ -39,6 +41,9 @@ export function LogsPane({ viewer }: { viewer: RunViewerState }) {
   const { network } = viewer
   const [ref, { width }] = useBoxSize()
   const rows = useMemo(() => (width > 0 ? layoutLogRows(network, width) : []), [network, width])
+  const { paint } = useTheme()
+  const { logCut } = network.trace
+  const cutLines = logCut && width > 0 ? wrap(describeLogCut(logCut), width) : []
   const render = (style: RenderOptions) => ({
     length: rows.length,
     slice: (first: number, end: number) =>
@@ -51,6 +56,9 @@ export function LogsPane({ viewer }: { viewer: RunViewerState }) {
       </Box>
       <Box ref={ref} flexGrow={1} flexBasis={0}>
         <ScrollText render={render} focusRow={rows.findLastIndex(({ at }) => at <= viewer.at)} />
+      </Box>
+      <Box flexDirection="column" flexShrink={0}>
+        <Lines lines={cutLines.map((line) => paint('strong', line))} />
       </Box>
     </Pane>
   )

@@ -13,7 +13,7 @@ import { isUnreadable } from '../../../analysis/propagation/unreadable.ts'
 import { compareReplicas } from '../../../analysis/replicas/compare.ts'
 import type { ComparedItem, Replica } from '../../../analysis/replicas/model.ts'
 import { abbreviateLine } from '../../../common/abbreviate.ts'
-import { formatExactTime, formatJson, formatObserved } from '../../../common/format.ts'
+import { formatExactTime, formatJson, formatObserved, formatTime } from '../../../common/format.ts'
 import { sanitizeLog } from '../../../common/sanitize.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { padEnd, pluralize, sanitize, wrapIndented } from '../../../render/format/text.ts'
@@ -151,7 +151,9 @@ function describeLag({ label, expected }: ComparedItem, { state, text }: Replica
 
 function formatLastLog(network: NetworkView, node: string, at: number): string {
   const logged = listLogs(network).findLast((event) => event.node === node && event.at <= at)
-  return logged === undefined ? '' : sanitizeLog(logged.text).replaceAll('\n', ' ')
+  const text = logged === undefined ? '' : sanitizeLog(logged.text).replaceAll('\n', ' ')
+  const { logCut } = network.trace
+  return logCut && logCut.at <= at ? `(cut off at ${formatTime(logCut.at)}) ${text}`.trimEnd() : text
 }
 
 function joinTruncated<Item>(items: Item[], describe: (item: Item) => string): string {

@@ -13,8 +13,10 @@ import { UserError } from '../../../../common/user-error.ts'
 import { describeExitContext, describeLoopLog } from '../../../../report/exit-context.ts'
 import { getExitReason } from '../../../../report/exit-reason.ts'
 import type { Explanation } from '../../../../report/explanation.ts'
+import { describeLogCut } from '../../../../report/log-cut.ts'
 import { Run } from '../../../../rules/checks/run.ts'
 import type { Body } from '../../../../simulator/protocol/message.ts'
+import { withLibraryLogs } from '../../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
 import { listUnsupportedFaults } from '../../processes/unsupported-faults.ts'
 import { explainTestRun } from '../../workloads/explain.ts'
@@ -142,7 +144,8 @@ async function runOnce(
   { options, context }: TestInvocation,
 ) {
   const startedAt = context.now()
-  const { trace, lateMs, file, ...timing } = await runTest(buildTestPlan(settings))
+  const plan = buildTestPlan(settings)
+  const { trace, lateMs, file, ...timing } = await runTest(options.logStderr ? withLibraryLogs(plan) : plan)
   context.signal.throwIfAborted()
   for (const line of renderTestLog(trace, options)) context.writeStderr(`${line}\n`)
   const results = await runInterruptible(context.signal, () =>
@@ -228,7 +231,7 @@ function createLoadError(exceededLimit: string, settings: TestSettings): UserErr
 
 /** Yields the lines that the --log-* options ask for, in the order of their events. */
 function* renderTestLog(
-  { events }: Trace,
+  { events, logCut }: Trace,
   { logStderr, logNetSend, logNetRecv }: TestInvocation['options'],
 ): Generator<string> {
   const bodies = new Map<number, Body>()
@@ -241,4 +244,5 @@ function* renderTestLog(
       yield `${formatFixedTime(at, 3)} ${kind === 'send' ? 'send' : 'recv'} ${escapeJson(json)}`
     }
   }
+  if (logStderr && logCut) yield describeLogCut(logCut)
 }

@@ -1,0 +1,44 @@
+import { isClient, type Message } from '../../simulator/protocol/message.ts'
+import type { LibraryLogFilter } from '../program/library-logs.ts'
+
+/** `tail` is the end of the node's logs, and `lastInput` is the last line that was written to its stdin. */
+type GoExit = { code: number; tail: string; lastInput: string; library: LibraryLogFilter }
+
+/** Go's `bufio.MaxScanTokenSize`. A line and its newline must fit in it. */
+const maxScannedBytes = 65_536
+
+/** The library logs these too. They belong in the logs, but they never say why a program exited. */
+const libraryWarning = /Ignoring reply to \d+ with no callback/
+
+/** Extracts the exit reason and stack trace from a Go program's output. */
+export function describeGoExit(exit: GoExit): { detail: string; stack: string } {
+  const { detail, stack } = parseExit(exit)
+  return { detail: detail + explainLongInput(exit, detail), stack }
+}
+
+function parseExit({ code, tail }: GoExit): { detail: string; stack: string } {
+  const stackStart = tail.search(/^goroutine \d+ .*:$/m)
+  const [log, stack] = stackStart === -1 ? [tail, ''] : [tail.slice(0, stackStart), tail.slice(stackStart)]
+  const [, kind, reason] = /^(panic|fatal error): (.*)/m.exec(log) ?? []
+  if (reason !== undefined)
+    return { detail: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason}`, stack }
+  // `os.Exit` prints no stack trace, so any in the log is about something else.
+  const last = tail.split('\n').findLast((line) => line.trim() !== '' && !libraryWarning.test(line))
+  const summary = `exited with code ${code}`
+  return { detail: last === undefined ? summary : `${summary} after logging: ${last.trim()}`, stack: '' }
+}
+
+/** Returns sentences to append if the program exited because it couldn't read its last input, or else ''. */
+function explainLongInput({ lastInput, library }: GoExit, detail: string): string {
+  const bytes = new TextEncoder().encode(lastInput).length
+  if (bytes < maxScannedBytes) return ''
+  // A program can ignore the error from the library's `Run`, and then it exits without a word.
+  if (!library.hasMissedLastInput && !detail.includes('bufio.Scanner: token too long')) return ''
+  const { src, body } = JSON.parse(lastInput) as Message
+  const limit = library.hasMissedLastInput
+    ? "Maelstrom's Go library can't read a message of 64 KiB (65,536 bytes) or more"
+    : "by default a bufio.Scanner, as in Maelstrom's Go library, can't read a line of 64 KiB (65,536 bytes) or more"
+  const advice = isClient(src) ? '' : '. Split the batch into smaller messages'
+  const type = typeof body.type === 'string' ? `"${body.type}" ` : ''
+  return `. The ${type}message from ${src} has ${bytes.toLocaleString('en-US')} bytes, and ${limit}${advice}`
+}

@@ -1,0 +1,47 @@
+import { LibraryLogFilter } from '../program/library-logs.ts'
+import type { GoContext } from '../realm/bridge.ts'
+import { nullFd } from './files.ts'
+import { LineReader } from './line-reader.ts'
+
+/** Large enough for a stack trace with many goroutines. */
+const tailLength = 16_000
+
+/** Turns what a Go node writes to stderr and to files into its logs. */
+export class GoLogs {
+  readonly library: LibraryLogFilter
+  readonly #context: GoContext
+  readonly #stderr: LineReader
+  readonly #files: LineReader
+  #lastWritten: LineReader | undefined
+  /** The latest lines, including those that the run had no room for, but not the library's routine ones. */
+  #tail = ''
+
+  constructor(node: string, context: GoContext) {
+    this.library = new LibraryLogFilter(node)
+    this.#context = context
+    const createReader = () => new LineReader(context.decodeUtf8, (line) => this.#addLine(line), tailLength)
+    this.#stderr = createReader()
+    this.#files = createReader()
+  }
+
+  write(fd: number, bytes: Uint8Array): void {
+    if (fd === nullFd) return
+    this.#lastWritten = fd === 2 ? this.#stderr : this.#files
+    this.#lastWritten.write(bytes)
+  }
+
+  /** Returns the last output of a program that has exited, which has the reason. */
+  finish(): string {
+    this.#lastWritten?.flush()
+    return this.#tail
+  }
+
+  #addLine(line: string): void {
+    const isRoutine = this.library.matches(line)
+    if (!isRoutine) {
+      if (this.#tail.length > 2 * tailLength) this.#tail = this.#tail.slice(-tailLength)
+      this.#tail += `${line.slice(0, tailLength)}\n`
+    }
+    if (!isRoutine || this.#context.keepsLibraryLogs) this.#context.offerLog(line)
+  }
+}
