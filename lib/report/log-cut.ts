@@ -5,5 +5,5 @@ export function describeLogCut({ at, limit, scope }: LogCut): string {
   const when = formatTimeClause(at, `at ${formatTime(at)}`)
   return scope === 'run'
     ? `Logs were cut off ${when}: a run keeps only its first ${pluralize(limit, 'log')}.`
-    : `Logs were cut off, first ${when}: this run keeps at most ${pluralize(limit, 'log')} from each node's console.`
+    : `Logs were cut off ${when}: a stdin/stdout node in this run keeps at most ${pluralize(limit, 'console log')}.`
 }

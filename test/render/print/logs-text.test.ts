@@ -5,6 +5,8 @@ import { plainStyle } from '../style.ts'
 
 it.each([
   [2, false],
+  [3, false],
+  [4, true],
   [5, true],
 ])('after %i logs, mentions the limit of 3: %s', (count, isMentioned) => {
   const { trace } = simulateProgram(

@@ -125,7 +125,7 @@ export const agreeing = {
       await fs.promises.mkdir('made'); return (await viaCallback((done) => fs.mkdir('made', done)))[1].code
       fs.closeSync(fs.openSync('lock', 'wx')); return outcome(() => fs.writeFileSync('lock', '', { flag: 'wx' }))
       const out = fs.createWriteStream('/dev/stderr', { flags: 'a' }); out.write('one\\n'); await viaCallback((done) => void out.end('two\\n', done)); return out.path
-      const out = fs.createWriteStream('b.log'); await EventEmitter.once(out, 'ready'); out.end('x'); await EventEmitter.once(out, 'finish'); return fs.existsSync('b.log')
+      const out = fs.createWriteStream('b.log'); await EventEmitter.once(out, 'ready'); out.end(''); await EventEmitter.once(out, 'finish'); return fs.existsSync('b.log')
       [fs.promises === fsPromises, process.stderr.isTTY, process.stderr.fd, require('tty').isatty(2)]`),
   ],
   process: [
