@@ -196,6 +196,7 @@ export const reportSchema = z.object({
       z.object({
         id: z.enum([
           'shared-globals',
+          'missing-service',
           'endless-retries',
           'reply-loop',
           'stopped-run',

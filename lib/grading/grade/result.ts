@@ -3,9 +3,11 @@ import { describeAmount } from '../../course/track/limits.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { describeStoppedRun } from '../../report/stopped-run.ts'
+import { findMissingService } from '../../rules/checks/network/missing-services.ts'
 import { isStorm } from '../../rules/checks/network/storms.ts'
 import { hashBundle } from '../../runtime/kinds/bundle.ts'
 import type { Bundle } from '../../runtime/program/bundle.ts'
+import { describeServiceCall } from '../../simulator/protocol/forbidden-sends.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
 import { diagnoseSelection, getCounterexample } from '../evaluate/select-failure.ts'
@@ -90,7 +92,7 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
 
 function listNotes(
   { task, runs, omittedRuns, unreachedLimits }: GradingJob,
-  { tally, fatalError, needsSharedGlobals }: Judgment,
+  { tally, failure, fatalError, needsSharedGlobals }: Judgment,
 ): NonNullable<Report['notes']> {
   const { standing, endlessRetries, replyLoop, stoppedRun, unfinished } = tally
   const notes: Report['notes'] = []
@@ -100,6 +102,15 @@ function listNotes(
       message:
         'This failure goes away if the nodes share their globals, but real nodes share no memory. ' +
         'Each node has its own globals and built-ins, and loses them when it restarts. Send the state in messages.',
+    })
+  const failingRun = tally.fatalRun ?? failure?.failingRun.run
+  const serviceCall = failingRun && findMissingService(failingRun)
+  if (serviceCall)
+    notes.push({
+      id: 'missing-service',
+      message:
+        `${serviceCall.src} ${describeServiceCall(serviceCall.body.type, serviceCall.dest)}. ` +
+        'Keep the state on the nodes, and replicate it in messages between them.',
     })
   if (endlessRetries && standing !== 'incorrect')
     notes.push({ id: 'endless-retries', message: endlessRetries })

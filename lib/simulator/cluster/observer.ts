@@ -61,8 +61,7 @@ export class StateObserver {
     })
     instance.drainMicrotasks()
     const sideEffect = getSideEffect()
-    if (sideEffect !== undefined)
-      return this.#reportOnce('side-effect', `${sideEffect}, but reads must not have side effects`)
+    if (sideEffect !== undefined) return this.#reportOnce('side-effect', sideEffect)
     if (invalidReply !== undefined)
       return this.#reportOnce('not-json', `returned an invalid reply: ${invalidReply}`)
     if (unchanged === this.#requests.length) return []

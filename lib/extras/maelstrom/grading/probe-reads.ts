@@ -5,8 +5,9 @@ import { UserError } from '../../../common/user-error.ts'
 import { evaluateRun, isRequiredFailure } from '../../../grading/evaluate/evaluate.ts'
 import { Run } from '../../../rules/checks/run.ts'
 import type { Grader } from '../../../rules/grader/grader.ts'
+import { describeSendInRead } from '../../../simulator/protocol/forbidden-sends.ts'
 import { type Body, isClient } from '../../../simulator/protocol/message.ts'
-import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { listReadRequests, type Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { renumberEvents } from '../processes/renumber-events.ts'
@@ -72,8 +73,8 @@ export function findReadSideEffect(grader: Grader, trace: Trace): Trace | undefi
   const background = Math.max(...quietFrom.map((from) => listSends(from).length))
   if (readsFrom.some((from) => listSends(from).length < 2 * background + readsPerInterval)) return undefined
 
-  const { id, at } = readsFrom.flatMap(listSends)[0] as TraceEvent
-  const detail = `the "${body.type}" handler sent a message, but reads must not have side effects`
+  const { id, at, dest, body: sent } = readsFrom.flatMap(listSends)[0] as EventOf<'send'>
+  const detail = `the "${body.type}" handler ${describeSendInRead(sent.type, dest, trace.plan)}`
   const event: TraceEvent = {
     kind: 'unreadable',
     id: trace.events.length,
