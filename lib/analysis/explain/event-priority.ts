@@ -2,10 +2,12 @@ import type { ExplainedEvent } from '../../report/explanation.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { Step } from '../../rules/checks/steps.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
+import { findChangeTrigger, showsTrigger } from './change-trigger.ts'
 import type { Subject } from './subject.ts'
 
 /** Says which events a short view keeps, and what it omits with each of the others. */
-export function prioritizeEvent(event: ExplainedEvent, { steps, cause }: Subject, run: Run): ExplainedEvent {
+export function prioritizeEvent(event: ExplainedEvent, subject: Subject, run: Run): ExplainedEvent {
+  const { steps, cause } = subject
   const traced = run.trace.events[event.eventId ?? -1]
   // An arrow that isn't in flight shows both a send and its delivery.
   const delivery =
@@ -27,8 +29,11 @@ export function prioritizeEvent(event: ExplainedEvent, { steps, cause }: Subject
   const isCited = shown.some(({ isContext }) => !isContext)
   // A learner may send any request, and random faults survive shrinking together with the one that the failure needs.
   const isIncidental = standsFor?.kind === 'fault' ? standsFor.count > 1 : !isCited && !run.plan.shrunkFrom
+  const trigger = findChangeTrigger(subject, run)
+  const madeChange =
+    trigger !== undefined && event.arrow?.outcome !== 'in-flight' && showsTrigger(event, trigger, run)
   const tiers = [
-    shown.some((step) => step === cause || step.isDecisive || step.passesIf || step.comparison),
+    madeChange || shown.some((step) => step === cause || step.isDecisive || step.passesIf || step.comparison),
     standsFor !== undefined && !isRead && !isIncidental,
     isCited && !isRead && event.arrow?.outcome !== 'in-flight',
     true,

@@ -10,6 +10,7 @@ import type { RecordedCall, RecordedCode, RecordingLimit } from '../../runtime/p
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { CallIndex } from './calls.ts'
+import { describeChangeTrigger, findChangeTrigger, showsTrigger } from './change-trigger.ts'
 import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
 import { buildExcerpts } from './excerpt.ts'
@@ -67,7 +68,7 @@ export function explainFailure(
   const { entries, opening } = recording
     ? addCode(cited, subject, new CallIndex(run, recording))
     : { entries: addLastNews(cited, subject, run), opening: cited.find(({ isCause }) => isCause) }
-  const joined = joinMessages(entries, opening, subject, run)
+  const joined = joinMessages(addTrigger(entries, subject, run), opening, subject, run)
   const events = joined
     .map(({ event }) => prioritizeEvent(dateCode(event), subject, run))
     .map((event) => (check.isUndecided ? withoutAccusation(event) : event))
@@ -164,6 +165,16 @@ function addLastNews(entries: Entry[], subject: Subject, run: Run): Entry[] {
   if (!event || entries.some((entry) => run.messageAt(entry.event.eventId) === run.messageOf(news)))
     return entries
   return entries.toSpliced(entries.findLastIndex((entry) => isBefore(entry.event, news)) + 1, 0, { event })
+}
+
+/** Adds the event that made the blamed change, with that change's code, unless an entry already shows it. */
+function addTrigger(entries: Entry[], subject: Subject, run: Run): Entry[] {
+  const trigger = findChangeTrigger(subject, run)
+  if (!trigger || entries.some(({ event }) => showsTrigger(event, trigger, run))) return entries
+  const blamed = entries.findIndex(({ isCause }) => isCause)
+  const event = { ...describeChangeTrigger(trigger, subject, run), calls: entries[blamed]?.event.calls }
+  const previous = entries.slice(0, blamed).findLastIndex((entry) => isBefore(entry.event, trigger))
+  return entries.toSpliced(previous + 1, 0, { event })
 }
 
 /** Adds an event for a call that has none yet, in time order. */
@@ -343,7 +354,8 @@ function racesWith(other: ExplainedEvent, { at, arrow }: ExplainedEvent, deliver
   return isDuringFlight && [arrow?.from, arrow?.to].includes(other.node ?? '')
 }
 
-function citesChangeBy(delivery: TraceEvent, { steps }: Subject, run: Run): boolean {
+function citesChangeBy(delivery: TraceEvent, { steps, cause }: Subject, run: Run): boolean {
+  if (cause?.kind === 'forget' && run.trace.events[cause.eventId ?? -1]?.cause === delivery.id) return true
   return steps.some(
     ({ kind, eventId = -1 }) => kind === 'learn' && run.trace.events[eventId]?.cause === delivery.id,
   )
