@@ -190,5 +190,7 @@ export const explanationSchema = z.object({
   cause: z
     .object({ title: string, fix: string, observed: string, unusualData: unusualDataSchema.optional() })
     .optional(),
+  /** Set if `cause` is a goroutine that can't continue. */
+  isBlocked: flag.optional(),
   slip: slipSchema.optional(),
 })

@@ -80,15 +80,17 @@ export async function explainExit(
       ...explainInconclusiveRun(run),
       endedIn: { ...endedIn, circumstances: [] },
     }
-  // Only the entry file gets a code frame. A location in an imported file appears in `fatalError`.
-  if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }
+  if (!('location' in end)) return { ...reason, endedIn }
   const { line, column } = end.location
-  const frame = await readCodeFrame({ file: bundle.file, line, column })
-  const source = await readFile(bundle.file, 'utf8').catch(() => undefined)
+  const failed = path.resolve(bundle.file, '..', end.location.file)
+  // A script's location has only a base name, so a location in an imported file appears only in `fatalError`.
+  if (failed !== bundle.file && bundle.kind !== 'go') return { ...reason, endedIn }
+  const frame = await readCodeFrame({ file: failed, line, column })
+  const source = await readFile(failed, 'utf8').catch(() => undefined)
   return {
     ...reason,
     endedIn,
-    ...(bundle.file === file && { line }),
+    ...(failed === file && { line }),
     ...(frame !== undefined && { frame }),
     sourceLine: source?.split('\n')[line - 1]?.trim(),
   }

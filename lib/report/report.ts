@@ -1,5 +1,6 @@
 import type { z } from 'zod'
 import { unusualDataTag, unusualDataTopic } from '../course/track/data-hint.ts'
+import { blockedTag } from '../course/track/lock-hints.ts'
 import type { reportSchema } from './report-schema.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */
@@ -63,12 +64,18 @@ export function hasOnlyError({ verdict, checks }: Pick<Report, 'verdict' | 'chec
   return verdict === 'threw' && checks.every(({ status }) => status !== 'failed')
 }
 
-/** Presents a diagnosis of unusual data as a failed check, so that hints can follow it. */
-export function listDataFailures({ mistakes }: Pick<Report, 'mistakes'>): CheckResult[] {
-  return mistakes.flatMap(({ unusualData, evidence: message }): CheckResult[] =>
-    unusualData
-      ? [{ id: unusualDataTag, name: unusualDataTopic, required: true, status: 'failed', message }]
-      : [],
+/** Presents a diagnosis of unusual data, or a blocked goroutine, as a failed check, so that hints can follow it. */
+export function listHintedCauses({
+  mistakes,
+  explanation,
+}: Pick<Report, 'mistakes' | 'explanation'>): CheckResult[] {
+  const present = (id: string, name: string, message: string): CheckResult[] => [
+    { id, name, required: true, status: 'failed', message },
+  ]
+  if (explanation?.isBlocked && explanation.cause)
+    return present(blockedTag, explanation.cause.title, explanation.cause.observed)
+  return mistakes.flatMap(({ unusualData, evidence }) =>
+    unusualData ? present(unusualDataTag, unusualDataTopic, evidence) : [],
   )
 }
 

@@ -3,7 +3,7 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, utimesSync, writeFil
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { appendEntry } from '../../lib/course/workspace/journal.ts'
-import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
+import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
 import { expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, spawnWorkbench } from './workbench.ts'
 

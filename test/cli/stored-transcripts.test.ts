@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { once } from 'es-toolkit'
 import { expect, it } from 'vitest'
-import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
+import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
 import { readCodeBlock, readDoc } from '../package/docs.ts'
 import { repository } from '../package/npm.ts'
 import { updateAdvice } from '../support/stored.ts'

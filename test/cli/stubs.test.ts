@@ -10,7 +10,7 @@ import { expectSuccess, runJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from './workbench.ts'
 
 const task = requireTask(track, '1.1', '.')
-const [oldStub = ''] = listStubVersions(task)
+const [oldStub = ''] = listStubVersions(task, 'ts')
 const commented = `${oldStub}// Ask about this.\n`
 
 async function setUp(source: string) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
+import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
 import { expectSuccess } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 

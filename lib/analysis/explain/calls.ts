@@ -82,8 +82,10 @@ export class CallIndex {
     return caught.length > 0 || hasSentError || (end.kind === 'threw' && end.at === at)
   }
 
+  /** A call that isn't in the recording's list, such as a Go node's reply to one of our reads, has no variables. */
   stateOf(call: RecordedCall): VariableState {
-    return this.#getDetails(call.node).states.get(call) as VariableState
+    return (this.#getDetails(call.node).states.get(call) ??
+      replayVariables([call]).get(call)) as VariableState
   }
 
   editsOf(call: RecordedCall): RecordedEdit[] {
@@ -100,6 +102,18 @@ export class CallIndex {
     return call.timers?.some(({ kind }) => kind === 'fired')
       ? this.timersOf(call.node).find(({ setBy, firings }) => setBy !== call && firings.includes(call))
       : undefined
+  }
+
+  /** The calls of the program's own timer that started `call`. Go doesn't show its timers, so there it's those that ran the same function. */
+  listFirings(call: RecordedCall): RecordedCall[] {
+    if (this.recording.goroutines === undefined) {
+      const timer = this.firedTimer(call)
+      return timer?.line ? timer.firings : []
+    }
+    const getFunction = (other: RecordedCall) =>
+      other.activity === timerLabel && this.source.listFunctions(other)[0]
+    const code = getFunction(call)
+    return code ? this.callsOf(call.node).filter((other) => getFunction(other) === code) : []
   }
 
   /** For each variable or field that `reader` names, its last edits before that call, latest first. A restart ends the search. */

@@ -18,7 +18,7 @@ export function findCrashLocals(call: RecordedCall, calls: CallIndex): LocalValu
   const isSameFunction = functions.some((code) => last && code.includes(last) && code.includes(errorLine))
   const isPastThrow =
     statement.line > errorLine.line ||
-    (statement.line === end.location.line && statement.column >= end.location.column)
+    (statement.line === end.location.line && statement.column >= (end.location.column ?? 1))
   return isSameFunction && isPastThrow ? undefined : locals
 }
 

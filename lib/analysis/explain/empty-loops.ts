@@ -15,7 +15,7 @@ export function listEmptyLoops(
       call.lines.some((other) => other.file === file && other.line === position.line) &&
       hasRunAt(position, file, call, calls.recording)
     return (outline?.loops ?? [])
-      .filter(({ start, body }) => hasRun(start) && !hasRun(body))
+      .filter(({ start, body, next = start }) => hasRun(start) && !hasRun(body) && hasRun(next))
       .map(({ line, collection }) => ({ line: { file, line }, collection }))
   })
 }

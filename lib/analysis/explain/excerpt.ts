@@ -9,7 +9,7 @@ import { findMarkedLines } from './marked-lines.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
 import { editsSubject, removesSubject, type Subject } from './subject.ts'
 import { findThrowSite } from './throw-site.ts'
-import { annotateCall, describeCall, describeTimer } from './wording.ts'
+import { annotateCall, describeCall, describeTimer, type LineNote } from './wording.ts'
 
 const maxNotesPerLine = 4
 /** Bounds the size of a saved report. Only generated code has longer functions. */
@@ -42,7 +42,7 @@ export function buildExcerpts(
   })
 }
 
-const listMarks = ({ file, lines }: ExcerptFunction) =>
+export const listMarks = ({ file, lines }: ExcerptFunction) =>
   lines.flatMap(({ line, hasRun }) => (hasRun ? `${file}:${line}` : []))
 
 /** Where the blamed event happened: the call's handler, and the lines that threw, sent the message or changed the value. */
@@ -57,12 +57,23 @@ function listBlamedLines(call: RecordedCall, subject: Subject, calls: CallIndex)
 
 const identify = ({ file, lines }: ExcerptFunction) => `${file}:${lines[0]?.line}+${lines.length}`
 
+/** A call's code, opened at the first of these notes. */
+export function buildNotedExcerpt(
+  call: RecordedCall,
+  notes: LineNote[],
+  subject: Subject,
+  calls: CallIndex,
+): CallExcerpt | undefined {
+  return buildExcerpt(call, calls.source.listInOrder(notes.map(({ line }) => line)), subject, calls, notes)
+}
+
 /** Returns undefined if the call ran none of the learner's lines. */
 function buildExcerpt(
   call: RecordedCall,
   blamed: IndexedLine[],
   subject: Subject,
   calls: CallIndex,
+  keyNotes: LineNote[] = [],
 ): CallExcerpt | undefined {
   const { source, recording } = calls
   const functions = source.listFunctions(call)
@@ -75,12 +86,22 @@ function buildExcerpt(
   const thrown = findThrowSite(calls)
   const errorLine = thrown?.call === call ? thrown.line : undefined
   const pacingLine = subject.isLate ? timerLine : undefined
-  const keyLine = errorLine ?? pacingLine ?? findKeyLine(call, folded.flat(), subject, calls)
+  const keyLine =
+    (keyNotes[0] && source.get(keyNotes[0].line)) ??
+    errorLine ??
+    pacingLine ??
+    findKeyLine(call, folded.flat(), subject, calls)
   if (keyLine === undefined) return undefined
   const marked = findMarkedLines(call, calls)
   // Any value may be the one that caused an error.
   const notes = thrown?.call === call ? annotateCall(call, calls, subject) : selectNotes(call, subject, calls)
-  if (errorLine) notes.unshift({ line: errorLine, text: 'threw here', kind: 'effect' })
+  notes.unshift(...keyNotes)
+  if (errorLine)
+    notes.unshift({
+      line: errorLine,
+      text: recording.goroutines ? 'crashed here' : 'threw here',
+      kind: 'effect',
+    })
   // The recording has only the program's own values.
   if (errorLine?.code.includes('node.peers') && calls.run.nodes.length === 1)
     notes.push({ line: errorLine, text: 'node.peers = []', kind: 'value' })

@@ -1,11 +1,13 @@
+import { pick } from 'es-toolkit/object'
 import { formatExactTime, formatTime, formatTimeClause } from '../../common/format.ts'
-import type { Arrow, ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
+import type { Arrow, CallExcerpt, ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
 import { getFailureHeading } from '../../report/failure-heading.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
+import { missingReply } from '../../rules/mistakes/missing-reply.ts'
 import type { RecordedCall, RecordedCode, RecordingLimit } from '../../runtime/program/code-recording.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
@@ -14,6 +16,7 @@ import { describeChangeTrigger, findChangeTrigger, showsTrigger } from './change
 import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
 import { buildExcerpts } from './excerpt.ts'
+import { findStuckGoroutines, type StuckGoroutines } from './goroutines.ts'
 import { findLastNews, listPeerChanges } from './peer-change.ts'
 import { buildPicture } from './pictures.ts'
 import { findRemoval, listExchangeCalls, pairCall } from './related-call.ts'
@@ -27,7 +30,7 @@ const maxRecordedEvents = 6000
 const maxEventsToReachCause = 20_000
 
 /** How much of a run to record. The code of the blamed event is worth a longer wait. */
-export function getRecordingLimit({ id, steps = [], tally, traffic }: CheckResult): RecordingLimit {
+export function getRecordingLimit({ id, at = 0, steps = [], tally, traffic }: CheckResult): RecordingLimit {
   if (id === crashCheckId) return { maxEvents: maxEventsToReachCause }
   const cause = findCauseStep(steps)
   const causeId = cause?.eventId ?? 0
@@ -35,7 +38,8 @@ export function getRecordingLimit({ id, steps = [], tally, traffic }: CheckResul
   if ((tally || traffic) && cause?.kind === 'send')
     return { maxEvents: maxRecordedEvents, mustInclude: cause.at }
   const needsMore = causeId >= maxRecordedEvents && causeId < maxEventsToReachCause
-  return { maxEvents: needsMore ? maxEventsToReachCause : maxRecordedEvents }
+  const failsAt = Math.max(at, ...steps.map((step) => step.at))
+  return { maxEvents: needsMore ? maxEventsToReachCause : maxRecordedEvents, failsAt }
 }
 
 const maxChangesPerEvent = 2
@@ -65,8 +69,14 @@ export function explainFailure(
   })
   if (cited.length === 0)
     cited.push({ event: { at: subject.endsAt, kind: 'note', text: 'The check failed.', changes: [] } })
-  const { entries, opening } = recording
-    ? addCode(cited, subject, new CallIndex(run, recording))
+  const calls = recording && new CallIndex(run, recording)
+  const stuck = calls && findStuckGoroutines(check, subject, calls)
+  // Another diagnosis may know why a handler waits, but that of a missing reply only guesses.
+  const isBlocked =
+    stuck?.cause?.kind === 'mutex' ||
+    (stuck?.cause !== undefined && [undefined, missingReply.slug].includes(diagnosis?.slug))
+  const { entries, opening } = calls
+    ? addGoroutines(addCode(cited, subject, calls), stuck)
     : { entries: addLastNews(cited, subject, run), opening: cited.find(({ isCause }) => isCause) }
   const joined = joinMessages(addTrigger(entries, subject, run), opening, subject, run)
   const events = joined
@@ -80,12 +90,15 @@ export function explainFailure(
     picture: buildPicture(check, subject, events, run),
     events,
     opensOn: opening ? joined.findIndex(({ parts }) => parts.includes(opening)) : events.length - 1,
-    cause: diagnosis && {
-      title: diagnosis.title,
-      fix: diagnosis.fix,
-      observed: diagnosis.evidence,
-      ...(diagnosis.unusualData && { unusualData: diagnosis.unusualData }),
-    },
+    ...(isBlocked && { isBlocked }),
+    cause: isBlocked
+      ? stuck.cause && pick(stuck.cause, ['title', 'fix', 'observed'])
+      : diagnosis && {
+          title: diagnosis.title,
+          fix: diagnosis.fix,
+          observed: diagnosis.evidence,
+          ...(diagnosis.unusualData && { unusualData: diagnosis.unusualData }),
+        },
   }
   return addSlipToExplanation(
     explanation,
@@ -156,6 +169,33 @@ function addCode(
   // Something that didn't happen borrows its code. If that code has an event of its own, the pointer goes there.
   const owner = described.findLast(({ own, shown }) => own === failing && shown === failing)
   return { entries: described, opening: owner ?? blamed }
+}
+
+/** Adds the waiting goroutines as events. Their code goes before the failure's own only if one of them is blamed. */
+function addGoroutines(
+  coded: ReturnType<typeof addCode>,
+  stuck: StuckGoroutines | undefined,
+): ReturnType<typeof addCode> {
+  if (stuck === undefined) return coded
+  const entries = [...coded.entries]
+  const added = stuck.events.map((event): Entry => ({ event: { ...event, calls: stuck.excerpts } }))
+  for (const entry of added)
+    entries.splice(entries.findLastIndex(({ event }) => event.at <= entry.event.at) + 1, 0, entry)
+  const blamed = added[stuck.events.indexOf(stuck.blamed as ExplainedEvent)]
+  const opening = blamed ?? coded.opening
+  const own = coded.opening?.event.calls ?? []
+  const isNew = (excerpts: CallExcerpt[]) => (excerpt: CallExcerpt) =>
+    !excerpts.some(({ functions }) =>
+      functions.some(
+        ({ file, lines }) =>
+          file === excerpt.keyLine.file && lines.some(({ line }) => line === excerpt.keyLine.line),
+      ),
+    )
+  const calls = blamed
+    ? [...stuck.excerpts, ...(stuck.cause ? [] : own.filter(isNew(stuck.excerpts)))]
+    : [...own, ...stuck.excerpts.filter(isNew(own))]
+  if (opening && calls.length > 0) opening.event = { ...opening.event, calls }
+  return { entries, opening }
 }
 
 /** Adds the message that may have led a peer to send the blamed one, unless a step cites it. */

@@ -100,12 +100,12 @@ function findStandIn(
           (call) =>
             call.at >= from &&
             call.at <= subject.endsAt &&
-            calls.firedTimer(call)?.line &&
+            calls.listFirings(call).length > 0 &&
             !servesOtherLink(call),
         )
       : undefined
   // By its last firing, no request that is still pending holds the timer back.
-  const last = next && calls.firedTimer(next)?.firings.findLast(({ at }) => at <= subject.endsAt)
+  const last = next && calls.listFirings(next).findLast(({ at }) => at <= subject.endsAt)
   const latest = own.findLast((call) => call.at <= step.at && !calls.isSetup(call))
   // If the blamed node never ran anything else, its setup is what went wrong.
   const setup = step === subject.cause ? own.findLast(({ at }) => at <= step.at) : undefined

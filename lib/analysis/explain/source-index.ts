@@ -116,7 +116,7 @@ export class SourceIndex {
   }
 
   /** The functions that ran in a call, in that order. Startup has its statements instead, without the handlers. */
-  listFunctions({ lines, activity }: RecordedCall): IndexedLine[][] {
+  listFunctions({ lines, activity }: { lines: CodeLine[]; activity: string }): IndexedLine[][] {
     if (activity === startupLabel) return this.#listSetup(lines)
     const all = [...new Set(this.listInOrder(lines).map((line) => this.#findFunction(line)))]
     const covered = new Set<IndexedLine>()
@@ -147,9 +147,13 @@ export class SourceIndex {
   /** The declarations of the numeric constants that some code names. */
   listConstants(code: IndexedLine[]): IndexedLine[] {
     const names = new Set(code.flatMap(({ words }) => words))
-    return [...this.#setup].filter(
-      (line) => names.has(numericConstant.exec(line.code)?.[1] ?? '') && !code.includes(line),
+    const run = [...this.#setup].filter((line) => names.has(numericConstant.exec(line.code)?.[1] ?? ''))
+    const outlined = Object.entries(this.#outlines).flatMap(([file, outline]) =>
+      (outline?.constants ?? []).flatMap(
+        ({ name, line }) => (names.has(name) && this.get({ file, line })) || [],
+      ),
     )
+    return [...new Set([...run, ...outlined])].filter((line) => !code.includes(line))
   }
 
   #listSetup(executed: CodeLine[]): IndexedLine[][] {

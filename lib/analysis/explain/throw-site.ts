@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
-import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
+import { goPanic, isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { startupLabel, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import type { IndexedLine } from './source-index.ts'
@@ -19,13 +19,21 @@ export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
   const { end } = run.trace
   if (end.kind !== 'threw' || end.location === undefined || recording.until !== undefined) return undefined
   // A bad line on stdout ends a run in the same way, but the program didn't throw.
-  if (isProtocolViolation(end.while)) return undefined
+  if (isProtocolViolation(end.while) && end.while !== goPanic) return undefined
   const { location } = end
   const isErrorLine = ({ file, line }: IndexedLine) =>
-    line === location.line && path.basename(file) === location.file
+    line === location.line &&
+    (end.while === goPanic
+      ? file === path.resolve(recording.file, '..', location.file)
+      : path.basename(file) === location.file)
   const isRejection = end.while === unhandledRejectionLabel
   const last = isRejection ? recording.calls[recording.rejectingCall ?? -1] : calls.callsOf(end.node).at(-1)
   if (last === undefined || (!isRejection && last.at !== end.at)) return undefined
+  // A goroutine's statement may have started in any earlier call.
+  if (end.while === goPanic) {
+    const line = source.lines.find(isErrorLine)
+    return line && { call: last, line, isAtRegistration: false }
+  }
   const isAtRegistration = calls
     .callsOf(last.node)
     .some(({ activity, lines }) => activity === startupLabel && source.listInOrder(lines).some(isErrorLine))

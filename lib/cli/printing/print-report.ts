@@ -1,7 +1,8 @@
+import { getLanguage } from '../../common/language.ts'
 import { pickNextHint } from '../../course/track/next-hint.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
-import { addLikelyCause, failedChecks, listDataFailures, type Report } from '../../report/report.ts'
+import { addLikelyCause, failedChecks, listHintedCauses, type Report } from '../../report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CliContext } from '../process/context.ts'
 
@@ -22,7 +23,8 @@ export async function printReport(
 
 /** By itself, `hint` follows the last result of the workspace's own file, which may have another failure. */
 function findHintTopic(report: Report, cwd: string): string | undefined {
-  const failed = [...listDataFailures(report), ...addLikelyCause(failedChecks(report), report.mistakes[0])]
+  const failed = [...listHintedCauses(report), ...addLikelyCause(failedChecks(report), report.mistakes[0])]
   if (failed.length === 0) return undefined
-  return pickNextHint(readTaskHints(resolveTask(report.task, { cwd })), [], failed)?.topic
+  return pickNextHint(readTaskHints(resolveTask(report.task, { cwd }), getLanguage(report.file)), [], failed)
+    ?.topic
 }

@@ -6,7 +6,7 @@ import { replay } from '../../grading/grade/replay.ts'
 import type { GradeResult } from '../../grading/grade/result.ts'
 import { parseRunId } from '../../report/run-id.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
-import { bundleProgram, hashBundle } from '../../runtime/kinds/bundle.ts'
+import { bundleProgram, hasChangedSince } from '../../runtime/kinds/bundle.ts'
 import { loadSavedRun } from '../../submission/load-runs.ts'
 import { findWorkspaceForRuns } from '../../submission/saved-runs.ts'
 import type { Invocation } from '../options/definition.ts'
@@ -35,7 +35,7 @@ export async function resolveRun({
   const submission = resolveSubmission(resolveTask(run.task, context), options.file, context)
   const { task, file } = submission
   const saved = loadSavedRun(submission, id, context)
-  if (saved !== undefined && saved.programHash !== hashBundle(await bundleProgram(file)))
+  if (saved !== undefined && hasChangedSince(saved.programHash, await bundleProgram(file)))
     context.notify('The program has changed since this run was saved. Rerunning it with the current version.')
   // No grading saves a star's shrunk run, so the advice wouldn't help.
   if (saved === undefined && run.shrunk && options.star === undefined) {

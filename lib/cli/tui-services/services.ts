@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
+import { getLanguage } from '../../common/language.ts'
 import { loadConcepts } from '../../course/study/concepts.ts'
 import { loadInterviewQuestions } from '../../course/study/interview.ts'
 import { loadKeyMistakes } from '../../course/study/key-mistakes.ts'
@@ -182,7 +183,7 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       const auditsWrites = Math.min(limit?.maxEvents ?? Infinity, trace.events.length) <= 50_000
       const stubs = allTasks(track)
         .filter((task) => task.number === number)
-        .flatMap(listStubVersions)
+        .flatMap((task) => listStubVersions(task, getLanguage(file)))
       return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, ...limit, stubs })
     },
     checkNames: async (program, signal) =>

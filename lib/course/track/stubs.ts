@@ -28,9 +28,9 @@ export function isOutdatedStub(source: string, task: Task): boolean {
   return !isCurrent && isUntouchedStub(source, task)
 }
 
-/** Every version of the task's TypeScript stub, oldest first. */
-export function listStubVersions(task: Task): string[] {
-  return [...new Set([...readHistory(task, 'ts'), readStub(task)])]
+/** Every version of the task's stub, oldest first. */
+export function listStubVersions(task: Task, language: Language): string[] {
+  return [...new Set([...readHistory(task, language), readStub(task, language)])]
 }
 
 const historyFiles: Record<Language, string> = { ts: 'stub-history.json', go: 'go/stub-history.json' }

@@ -5,6 +5,7 @@ import { ContentError } from './content-error.ts'
 import { unusualDataTag, unusualDataTopic, writeDataHint } from './data-hint.ts'
 import { adaptHintToGo } from './go-notes.ts'
 import { limitsTag, writeLimitHint } from './limit-hint.ts'
+import { lockHints } from './lock-hints.ts'
 import { readReadme } from './readme.ts'
 import type { Task } from './task.ts'
 
@@ -34,7 +35,7 @@ export function readTaskText(task: Task): string {
   return readReadme(task.folder, task.number).body
 }
 
-/** The hints in hints.md, then the generated ones about limits and unusual data. The language changes only their text. */
+/** The hints in hints.md, then the generated ones about limits and unusual data, and in Go those about locks. */
 export function readTaskHints(task: Task, language: Language = 'ts'): Hint[] {
   const file = join(task.folder, 'hints.md')
   const markdown = readCourseFile(file).replaceAll('\r\n', '\n')
@@ -45,6 +46,7 @@ export function readTaskHints(task: Task, language: Language = 'ts'): Hint[] {
   ]
   for (const { topic, checks, text } of generated)
     if (text !== undefined) hints.push({ topic, step: 'nudge', checks, text })
+  if (language === 'go') hints.push(...lockHints)
   return hints.map((hint, index) => ({
     id: `${hint.topic}/${hint.step}`,
     level: index + 1,

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { getLanguage } from '../../common/language.ts'
 import { listStubVersions } from '../../course/track/stubs.ts'
 import { createCrashCheck } from '../../report/crash-check.ts'
 import { type CheckResult, findLeadingCheck } from '../../report/report.ts'
@@ -25,7 +26,7 @@ export async function addExplanation(job: GradingJob, result: GradeResult): Prom
   return mayHaveSlip(report) ? addMessageSlip(job, explained, check, run) : explained
 }
 
-/** If the line that threw can't be recorded, as in Go, the report's code frame says more than an explanation would. */
+/** If the line that threw can't be recorded, the report's code frame says more than an explanation would. */
 async function explainCrash(job: GradingJob, result: GradeResult, run: Run): Promise<GradeResult> {
   const crash = run.trace.end.kind === 'threw' && createCrashCheck(result.report, run.trace)
   const explained = crash ? await explainCheck(job, result, crash, run) : result
@@ -48,7 +49,7 @@ async function explainCheck(
     const recorded = await recordCode(sandbox, bundle, run.trace, {
       auditsWrites: true,
       ...getRecordingLimit(check),
-      stubs: listStubVersions(task),
+      stubs: listStubVersions(task, getLanguage(bundle.file)),
     })
     if (recorded.kind === 'recorded') recording = recorded
   }
@@ -57,10 +58,10 @@ async function explainCheck(
   // An event's later calls point at other possible causes, and would bury the note about this one.
   if (report.notes?.some(({ id }) => id === 'shared-globals'))
     for (const event of explanation.events) event.calls &&= event.calls.slice(0, 1)
-  return amendReport(result, { explanation })
+  return amendReport(result, { explanation, ...(explanation.isBlocked && { mistakes: [] }) })
 }
 
-/** Names a stray message. Unlike `explainCheck`, this covers fatal errors and Go's handlers. */
+/** Names a stray message. Unlike `explainCheck`, this covers fatal errors and real processes. */
 async function addMessageSlip(
   { file }: GradingJob,
   result: GradeResult,

@@ -2,9 +2,11 @@
 
 import { explainExit } from '../../report/fatal-error.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
+import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { Bundle } from '../../runtime/program/bundle.ts'
 import { buildFailedResult, type FailedCheck, type FailingRun } from '../evaluate/evaluate.ts'
 import { bundleSolution } from '../evaluate/fairness.ts'
+import { runAndCheck } from '../evaluate/run-and-check.ts'
 import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'
 import { compareWithObserved } from '../evaluate/unobserved-runs.ts'
 import { addCounterfactual } from '../shrink/counterfactuals.ts'
@@ -43,6 +45,28 @@ async function shrink(
   if (failure.check.id === crashCheckId) onShrink(failure.failingRun)
   const reference = await bundleSolution(task)
   return shrinkFailure({ ...failure, task, grader, sandbox, program, reference, onShrink, shrinkSignal })
+}
+
+/**
+ * To save time, a stdin/stdout broadcast node is read only when it may have got a new value. If a timer invents or loses
+ * one, the trace blames a later message. So this repeats such a failure with a read after every call.
+ */
+export function dateWrongChange(job: GradingJob, judgment: Judgment): Promise<Judgment> {
+  return replaceCounterexample(job, judgment, async ({ check, failingRun }, program) => {
+    const { plan, events } = failingRun.run.trace
+    const blamed = events[findCauseStep(failingRun.finding.steps)?.eventId ?? -1]
+    const maySkipReads = job.execution.usesStdio && plan.replicas?.kind === 'value-set' && !plan.readsAlways
+    if (!maySkipReads || !['learn', 'forget', 'repeat', 'unreadable'].includes(blamed?.kind ?? ''))
+      return failingRun
+    const grader = { ...job.grader, checks: [check] }
+    const { run, findings } = await runAndCheck({ ...job, grader, program }, { ...plan, readsAlways: true })
+    const finding = findings[0]?.finding
+    const isEarlier =
+      finding?.kind === 'fails' &&
+      finding.reason === failingRun.finding.reason &&
+      finding.at < failingRun.finding.at
+    return isEarlier ? { run, finding } : failingRun
+  })
 }
 
 /** Tests whether one unusual key or value decides the failure or the crash. */

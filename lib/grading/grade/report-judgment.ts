@@ -6,7 +6,12 @@ import { addExplanation } from './add-explanation.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import { findEarlierFailure } from './earliest-violation.ts'
 import type { GradingJob } from './job.ts'
-import { addDataDiagnosis, explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
+import {
+  addDataDiagnosis,
+  dateWrongChange,
+  explainCounterexample,
+  shrinkCounterexample,
+} from './refine-counterexample.ts'
 import { amendReport, buildGradeResult, type GradeResult } from './result.ts'
 import { needsSharedGlobals } from './shared-globals.ts'
 import type { Judgment } from './verdict.ts'
@@ -31,7 +36,8 @@ export async function reportJudgment(
   if (job.isStub) return amendReport(buildGradeResult(job, judged), { mistakes: [] })
   let judgment = singleRun ? await confirmDiagnosis(job, judged, singleRun) : judged
   const canRerun = job.execution.isRepeatable
-  if (canRerun && shrinks) judgment = await shrinkJudgment(job, judgment, singleRun)
+  if (canRerun && shrinks)
+    judgment = await dateWrongChange(job, await shrinkJudgment(job, judgment, singleRun))
   else
     judgment = {
       ...judgment,

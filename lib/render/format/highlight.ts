@@ -1,12 +1,17 @@
 import { refractor } from 'refractor/core'
+import go from 'refractor/go'
 import jsExtras from 'refractor/js-extras'
 import typescript from 'refractor/typescript'
+import type { Language } from '../../common/language.ts'
 import type { SyntaxToken } from '../../runtime/program/code-recording.ts'
 import type { Paint, Tone } from './paint.ts'
 
 // The extras recognize built-ins such as Math. They go first, because TypeScript copies JavaScript's grammar.
 refractor.register(jsExtras)
 refractor.register(typescript)
+refractor.register(go)
+
+const grammars: Record<Language, string> = { ts: 'typescript', go: 'go' }
 
 type HighlightedNode = ReturnType<typeof refractor.highlight>['children'][number]
 
@@ -45,13 +50,14 @@ const syntaxKinds: Record<string, SyntaxToken['kind']> = {
   keyword: 'keyword',
   boolean: 'keyword',
   string: 'literal',
+  char: 'literal',
   regex: 'literal',
   number: 'literal',
   comment: 'comment',
 }
 
 /** The tokens of each line, for a view that wraps or marks lines itself. The code needn't parse on its own. */
-export function listSyntaxTokens(lines: string[]): SyntaxToken[][] {
+export function listSyntaxTokens(lines: string[], language: Language): SyntaxToken[][] {
   const tokens: SyntaxToken[][] = [[]]
   let column = 0
   function visit(node: HighlightedNode, kind?: SyntaxToken['kind']): void {
@@ -69,6 +75,6 @@ export function listSyntaxTokens(lines: string[]): SyntaxToken[][] {
       column += part.length
     }
   }
-  for (const node of refractor.highlight(lines.join('\n'), 'typescript').children) visit(node)
+  for (const node of refractor.highlight(lines.join('\n'), grammars[language]).children) visit(node)
   return tokens
 }

@@ -1,6 +1,6 @@
 import { formatTime } from '../../common/format.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
-import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
+import { goPanic, isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { Run } from './run.ts'
 import { type Step, step } from './steps.ts'
@@ -13,12 +13,12 @@ export function listCrashSteps(run: Run): Step[] {
   const { end } = run.trace
   if (!('node' in end) || end.node === '') return []
   const { node, at } = end
-  if (end.kind !== 'threw' || isProtocolViolation(end.while))
+  if (end.kind !== 'threw' || (isProtocolViolation(end.while) && end.while !== goPanic))
     return [step.cause(step.note(at, `${node} ended the run.`, { node }))]
   const isRejection = end.while === unhandledRejectionLabel
   const outcome = isRejection
     ? `The run ended with an unhandled rejection on ${node}`
-    : `${node} threw the error`
+    : `${node} ${end.while === goPanic ? 'crashed' : 'threw the error'}`
   const thrown = step.cause(step.note(at, `${outcome}.`, { node }))
 
   // Unless the node was handling this message, it's the likeliest source of a bad value.

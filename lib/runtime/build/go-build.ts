@@ -1,27 +1,15 @@
-import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { readdir, readFile, realpath } from 'node:fs/promises'
 import path from 'node:path'
-import { text } from 'node:stream/consumers'
-import { spawn } from 'cross-spawn'
-import { assertGoVersion, goInstallAdvice } from '../../common/go-version.ts'
+import { goInstallAdvice } from '../../common/go-version.ts'
 import { isGoPackageFile } from '../../common/language.ts'
 import { UserError } from '../../common/user-error.ts'
-import { findExecutable } from '../process/find-executable.ts'
-import { getGroupId, killGroupsSync, spawnGroup } from '../process/process-group.ts'
 import type { BuildError, BundleResult, GoBundle } from '../program/bundle.ts'
 import { formatLocation, readCodeFrame } from '../program/source-location.ts'
 import { findEncodingError } from './encoding-error.ts'
-import { writeGoOverlay } from './go-overlay.ts'
-
-/** Go fails if it can't ask Git about the program's repository, as when another user owns that. */
-const skipVcs = '-buildvcs=false'
-
-/** Not ENOENT, which any missing file has. */
-const notOnPath = 'GO_NOT_ON_PATH'
+import { go, notOnPath, readGoSettings, skipVcs } from './go-command.ts'
+import { compileWasm } from './go-compile.ts'
 
 /**
  * Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. Throws a UserError if
@@ -33,68 +21,21 @@ export async function buildGo(file: string): Promise<BundleResult<GoBundle>> {
     const settings = await readGoSettings(folder)
     const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
     const output = path.join(settings.GOCACHE, 'gossip-workbench', name)
-    const compiled = await compileWasm(await findBuildTarget(file), folder, output, settings)
-    return {
-      kind: 'built',
-      bundle: { kind: 'go', file, ...compiled, sourceRoot: findModuleRoot(folder) || folder },
-    }
+    const compiled = await buildTargets(file, (targets, cwd) =>
+      compileWasm(targets, {
+        cwd,
+        output,
+        settings,
+        flags: ['-trimpath=false'],
+        findOrigin: (source) => ({
+          file: path.resolve(folder, path.relative(cwd, source)),
+          stackPath: source,
+        }),
+      }),
+    )
+    return { kind: 'built', bundle: { kind: 'go', file, ...compiled } }
   } catch (error) {
     return { kind: 'build-error', error: await toBuildError(error, file) }
-  }
-}
-
-export function hasGoToolchain(): Promise<boolean> {
-  return readGoSettings(tmpdir(), { GOTOOLCHAIN: 'local' }).then(
-    () => true,
-    () => false,
-  )
-}
-
-type GoSettings = Record<'GOROOT' | 'GOCACHE' | 'GOMODCACHE' | 'GOPROXY' | 'GOVERSION', string>
-
-/** Describes the toolchain that Go selects in `cwd`. Throws a UserError if it's too old. */
-export async function readGoSettings(cwd: string, env: object = {}): Promise<GoSettings> {
-  const names = ['GOROOT', 'GOCACHE', 'GOMODCACHE', 'GOPROXY', 'GOVERSION']
-  const json = await go(['env', '-json', ...names], cwd, env).catch(async (error) => {
-    // An older Go fails here if it can't download the version that go.mod names.
-    assertGoVersion(await go(['version'], tmpdir(), { GOTOOLCHAIN: 'local' }))
-    throw error
-  })
-  const settings: GoSettings = JSON.parse(json)
-  assertGoVersion(settings.GOVERSION)
-  return settings
-}
-
-/** Builds `target`, a package or file, into the file `output` and returns the code for a bundle. */
-export async function compileWasm(
-  target: string,
-  cwd: string,
-  output: string,
-  settings: GoSettings,
-  env: object = wasmTarget,
-): Promise<Pick<GoBundle, 'code' | 'glue'>> {
-  // Go's own interface between WebAssembly and JavaScript must come from the version that builds the program.
-  const script = path.join(settings.GOROOT, 'lib/wasm/wasm_exec.js')
-  if (!existsSync(script))
-    throw new UserError(
-      'no-wasm-exec',
-      `The simulator needs Go's wasm_exec.js, which this copy of ${settings.GOVERSION} lacks:\n` +
-        `  ${settings.GOROOT}\nInstall Go from https://go.dev/dl.`,
-      3,
-    )
-  // Each build has its own output, because a canceled one may finish last. Go skips linking if that file is up to date.
-  await mkdir(path.dirname(output), { recursive: true })
-  const scratch = await mkdtemp(`${output}-`)
-  const built = path.join(scratch, 'main.wasm')
-  try {
-    if (existsSync(output)) await copyFile(output, built)
-    const flags = await writeGoOverlay(scratch, settings)
-    await go(['build', '-o', built, skipVcs, ...flags, target], cwd, env)
-    const wasm = await readFile(built)
-    await rename(built, output)
-    return { code: wasm.toString('base64'), glue: await readFile(script, 'utf8') }
-  } finally {
-    await rm(scratch, { recursive: true, force: true })
   }
 }
 
@@ -115,8 +56,9 @@ export async function buildNative(
   const env = { GOTMPDIR: path.dirname(program), ...(needsCgo && { CGO_ENABLED: '1' }) }
   try {
     await readGoSettings(path.dirname(file))
-    const args = ['build', skipVcs, ...flags, '-o', program, await findBuildTarget(file)]
-    await go(args, path.dirname(file), env, { onExit })
+    await buildTargets(file, (targets, cwd) =>
+      go(['build', skipVcs, ...flags, '-o', program, ...targets], cwd, env, { onExit }),
+    )
     return undefined
   } catch (error) {
     const buildError = await toBuildError(error, file)
@@ -179,53 +121,47 @@ const downloadMessages = [
  */
 const downloadFailure = new RegExp(`^.*(${downloadMessages.join('|')}).*`, 'm')
 
-export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
-
 /**
- * Resolves to the command's stdout. A failure has `stderr`, or the code `notOnPath` if Go isn't installed. With `onExit`, Go
- * and its compilers are killed when the workbench exits.
+ * Builds the whole package, or only the file if its folder has several programs or isn't in a module. The other files may
+ * then be unrelated, so those without a `main` are added only if the file needs them.
  */
-export async function go(
-  args: string[],
-  cwd: string,
-  overrides: object,
-  { timeoutMs, onExit }: { timeoutMs?: number; onExit?: NativeBuildOptions['onExit'] } = {},
-): Promise<string> {
-  const env = { ...process.env, ...overrides }
-  // Windows would otherwise prefer a go.exe in `cwd`, which may be a submission's folder.
-  const program = findExecutable('go', env)
-  if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: notOnPath })
-  const child = (onExit ? spawnGroup : spawn)(program, args, {
-    cwd,
-    env,
-    windowsHide: true,
-    timeout: timeoutMs,
-  }) as ChildProcessWithoutNullStreams
-  // A group's ID may be reused after it has exited.
-  onExit?.(() => child.exitCode === null && killGroupsSync([getGroupId(child)]))
-  const [stdout, stderr, [code]] = await Promise.all([
-    text(child.stdout),
-    text(child.stderr),
-    once(child, 'close'),
-  ])
-  if (code === 0) return stdout
-  throw Object.assign(new Error(`go ${args.join(' ')} failed: ${stderr}`), { code, stderr })
+async function buildTargets<Built>(
+  file: string,
+  build: (targets: string[], folder: string) => Promise<Built>,
+): Promise<Built> {
+  // Go sees the real path, and prints it in stack traces.
+  const folder = await realpath(path.dirname(file))
+  const { programs, helpers } = await listGoFiles(folder)
+  if (programs.length <= 1 && findModuleRoot(folder) !== '') return build(['.'], folder)
+  const name = path.basename(file)
+  const buildFiles = (names: string[]) =>
+    build(
+      names.map((other) => `./${other}`),
+      folder,
+    )
+  return buildFiles([name]).catch((alone) => {
+    const others = helpers.filter((other) => other !== name)
+    if (others.length === 0 || !/\bundefined\b/.test(alone.stderr ?? '')) throw alone
+    return buildFiles([name, ...others]).catch((together) => {
+      throw /\bredeclared\b/.test(together.stderr ?? '') ? alone : together
+    })
+  })
 }
 
-/** The whole package, or only the file if its folder has several programs or isn't in a module. */
-async function findBuildTarget(file: string): Promise<string> {
-  const folder = path.dirname(file)
-  return (await findPrograms(folder)).length > 1 || findModuleRoot(folder) === '' ? file : '.'
-}
-
-/** The names of the files in `folder` that declare `func main`. */
-export async function findPrograms(folder: string): Promise<string[]> {
+/** The names of the files in `folder` that declare `func main`, and of the others in package main. */
+export async function listGoFiles(folder: string): Promise<{ programs: string[]; helpers: string[] }> {
   const names = (await readdir(folder, { withFileTypes: true }))
     .filter((entry) => !entry.isDirectory())
     .map(({ name }) => name)
-    .filter((name) => isGoPackageFile(name))
+    .filter(isGoPackageFile)
   const sources = await Promise.all(names.map((name) => readFile(path.join(folder, name), 'utf8')))
-  return names.filter((_, index) => /^func main\(\)/m.test(sources[index] ?? ''))
+  const select = (pattern: RegExp) => names.filter((_, index) => pattern.test(sources[index] ?? ''))
+  const programs = select(/^func main\(\)/m)
+  // Go ignores a file whose name starts with a dot or an underscore.
+  const helpers = select(/^\uFEFF?package main\b/m).filter(
+    (name) => !programs.includes(name) && !/^[._]/.test(name),
+  )
+  return { programs, helpers }
 }
 
 /** Returns an empty string if `folder` isn't in a Go module. */

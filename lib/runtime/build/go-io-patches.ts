@@ -20,13 +20,37 @@ func hostIsResumingReader() int32
 func hostHasCallback() int32
 
 //go:wasmimport workbench read
-func hostRead(p unsafe.Pointer, n int32) int32
+func hostRead(p unsafe.Pointer, n int32, nextGoroutine int32) int32
+
+//go:wasmimport workbench isRecording
+func hostIsRecording() int32
+
+//go:wasmimport workbench addCaller
+func hostAddCaller(file unsafe.Pointer, n int32, line int32)
+
+// Leaves no trace that could change the run: it uses another stack, and restores the generator that select shares.
+func reportCallers(gp *g, pc, sp uintptr) {
+	mp := gp.m
+	random, random64, cache := mp.cheaprand, mp.cheaprand64, mp.pcvalueCache
+	var callers [32]uintptr
+	var u unwinder
+	u.initAt(pc, sp, 0, gp, unwindSilentErrors)
+	for _, caller := range callers[:tracebackPCs(&u, 0, callers[:])] {
+		file, line := funcline1(findfunc(caller-1), caller-1, false)
+		hostAddCaller(unsafe.Pointer(unsafe.StringData(file)), int32(len(file)), line)
+	}
+	mp.cheaprand, mp.cheaprand64, mp.pcvalueCache = random, random64, cache
+}
 
 var waitingWriters gQueue
 var waitingReader *g
 
 //go:linkname writeDirectly syscall.writeDirectly
 func writeDirectly(fd int, b []byte) int {
+	if fd == 1 && hostIsRecording() != 0 {
+		gp, pc, sp := getg(), sys.GetCallerPC(), sys.GetCallerSP()
+		systemstack(func() { reportCallers(gp, pc, sp) })
+	}
 	hostWrite(int32(fd), unsafe.Pointer(unsafe.SliceData(b)), int32(len(b)))
 	if hasOtherWork() {
 		waitingWriters.pushBack(getg())
@@ -50,7 +74,7 @@ func readStdin(b []byte) int {
 	hostAwaitInput()
 	waitingReader = getg()
 	gopark(nil, nil, waitReasonIOWait, traceBlockGeneric, 1)
-	return int(hostRead(unsafe.Pointer(unsafe.SliceData(b)), int32(len(b))))
+	return int(hostRead(unsafe.Pointer(unsafe.SliceData(b)), int32(len(b)), int32(getg().m.p.ptr().goidcache)))
 }
 
 // Returns false for a timer's wake-up, as eventHandler does.
@@ -90,7 +114,10 @@ export const ioPatches: GoPatch[] = [
   {
     file: 'runtime/lock_js.go',
     edits: [
-      { from: '\npackage runtime\n', to: '\npackage runtime; import ("internal/abi"; "unsafe")\n' },
+      {
+        from: '\npackage runtime\n',
+        to: '\npackage runtime; import ("internal/abi"; "unsafe")\n',
+      },
       {
         from: 'if len(events) == 0 {',
         to: 'if !waitingWriters.empty() && !isInCallback() { return waitingWriters.pop(), false }; $&',

@@ -1,6 +1,7 @@
 import type { ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import type { PreciseTime } from '../realm/nanosecond-clock.ts'
 import { type Callback, failWithEnoent, fsStubs, maxTransferBytes, TransferBuffers } from './files.ts'
+import type { GoProbe } from './probe.ts'
 import type { GoTimers } from './timers.ts'
 
 /** The parts of wasm_exec.js's `Go` class that we use. */
@@ -17,14 +18,17 @@ type Go = {
   run(instance: object): Promise<void>
   _resume(): void
 }
-type Instance = { exports: { mem: { buffer: ArrayBuffer } } }
+type Instance = { exports: { mem: { buffer: ArrayBuffer }; workbenchListGoroutines?(): void } }
 
 /** The node incarnation that a machine is running. */
 export type GoHost = ProcessInfo & {
   readClock(): PreciseTime
+  decodeUtf8(bytes: Uint8Array): string
   /** Called for stdout (1), stderr (2) and files. */
   onWrite(fd: number, bytes: Uint8Array): void
-  timers: GoTimers
+  timers: Pick<GoTimers, 'nowMs' | 'set' | 'clear'>
+  /** Set while the program's code is being recorded. */
+  probe: GoProbe | undefined
   onExit(code: number): void
   onError(error: unknown): void
 }
@@ -48,6 +52,10 @@ export class GoMachine {
   #buffers = new TransferBuffers()
   /** Go has copied from this array by the time that it starts another read. */
   #lastReadBuffer: Uint8Array | undefined
+  #marks = { address: 0, words: 0 }
+  #stacks = ''
+  /** False while the program runs, and after an error has cut it short. */
+  #isBlocked = false
 
   constructor(program: ProgramFactory, { WebAssembly, module }: WasmContext) {
     const globals = this.#createGlobals(WebAssembly)
@@ -60,7 +68,7 @@ export class GoMachine {
       'runtime.walltime': this.#writeWallTime,
       'runtime.nanotime1': this.#writeMonotonicTime,
     }
-    const imports = { gojs, workbench: this.#createDirectIo() }
+    const imports = { gojs, workbench: { ...this.#createDirectIo(), ...this.#createRecordingImports() } }
     this.#module = module
     this.#instantiate = () => new WebAssembly.Instance(module, imports) as Instance
     this.#instance = this.#instantiate()
@@ -70,7 +78,24 @@ export class GoMachine {
     return this.#pendingRead !== undefined
   }
 
+  get marks(): Uint32Array {
+    return new Uint32Array(this.#instance.exports.mem.buffer, this.#marks.address, this.#marks.words)
+  }
+
+  /** Returns every goroutine's stack, or '' if the program can't list them. Nothing that it does afterward counts. */
+  listGoroutines(): string {
+    if (!this.#isBlocked || this.#go.exited || this.#host === undefined) return ''
+    const ignore = () => 0
+    const timers = { nowMs: this.#host.timers.nowMs, set: ignore, clear: ignore }
+    this.#host = { ...this.#host, timers, probe: undefined, onWrite: ignore, onExit: ignore }
+    this.#stacks = ''
+    this.#instance.exports.workbenchListGoroutines?.()
+    return this.#stacks
+  }
+
   start(host: GoHost): void {
+    this.#marks = { address: 0, words: 0 }
+    host.probe?.attach(this)
     if (this.#host !== undefined) this.#resetMemory()
     this.#unread = new Uint8Array()
     this.#pendingRead = undefined
@@ -87,7 +112,8 @@ export class GoMachine {
     })
   }
 
-  writeStdin(text: string): void {
+  writeStdin(text: string, type: string): void {
+    this.#host?.probe?.beginInput(this.#unread.length === 0 ? type : undefined)
     this.#unread = concatBytes(this.#unread, encoder.encode(text))
     this.#runUntilBlocked()
   }
@@ -118,14 +144,15 @@ export class GoMachine {
 
   /** The imports that ../build/go-io-patches.ts declares. A program built without it uses `fs` instead. */
   #createDirectIo(): object {
-    const view = (address: number, length: number) =>
-      new Uint8Array(this.#go.mem.buffer, address >>> 0, length)
     const resumeReader = () => {
       this.#isResumingReader = true
       this.#go._resume()
     }
     return {
-      write: (fd: number, address: number, length: number) => this.#write(fd, view(address, length)),
+      write: (fd: number, address: number, length: number) => {
+        this.#write(fd, this.#view(address, length))
+        this.#host?.probe?.endWrite()
+      },
       awaitInput: () => {
         this.#pendingRead = resumeReader
       },
@@ -135,9 +162,32 @@ export class GoMachine {
         return isResuming
       },
       hasCallback: () => this.#go._pendingEvent !== null,
-      read: (address: number, length: number) =>
-        this.#consumeInput(view(address, Math.min(length, maxTransferBytes))),
+      read: (address: number, length: number, nextGoroutine: number) => {
+        this.#host?.probe?.readInput(nextGoroutine)
+        return this.#consumeInput(this.#view(address, Math.min(length, maxTransferBytes)))
+      },
     }
+  }
+
+  /** The first two come from the patches, and the others from ../build/go-markers.ts. */
+  #createRecordingImports(): object {
+    const decode = (address: number, length: number) =>
+      (this.#host as GoHost).decodeUtf8(this.#view(address, length))
+    return {
+      isRecording: () => this.#host?.probe !== undefined,
+      addCaller: (address: number, length: number, line: number) =>
+        this.#host?.probe?.addCaller(decode(address, length), line),
+      setMarks: (address: number, words: number) => {
+        this.#marks = { address: address >>> 0, words }
+      },
+      setStacks: (address: number, length: number) => {
+        this.#stacks = decode(address, length)
+      },
+    }
+  }
+
+  #view(address: number, length: number): Uint8Array {
+    return new Uint8Array(this.#go.mem.buffer, address >>> 0, length)
   }
 
   #write(fd: number, bytes: Uint8Array): number {
@@ -167,6 +217,7 @@ export class GoMachine {
    */
   #runUntilBlocked(action?: () => void): void {
     const go = this.#go
+    this.#isBlocked = false
     try {
       action?.()
       while (!go.exited) {
@@ -174,6 +225,7 @@ export class GoMachine {
         if (complete === undefined) break
         complete()
       }
+      this.#isBlocked = true
       if (go.exited || this.#pendingRead !== undefined || go._scheduledTimeouts.size > 0) return
       go._pendingEvent = { id: 0 }
       go._resume()

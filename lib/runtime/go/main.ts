@@ -1,7 +1,7 @@
 import type { NodePort } from '../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import { StdioNode } from '../../simulator/node/stdio-node.ts'
-import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
+import { goPanic, protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import type { GoContext, MessageReceiver, ProgramFactory } from '../realm/bridge.ts'
 import { createNanosecondClock } from '../realm/nanosecond-clock.ts'
@@ -9,9 +9,12 @@ import { describeGoExit } from './exit.ts'
 import { LineReader } from './line-reader.ts'
 import { GoLogs } from './logs.ts'
 import { GoMachine } from './machine.ts'
+import type { GoProbe } from './probe.ts'
 import { GoTimers } from './timers.ts'
 
 // Entry point of the script that runs Go nodes. It's evaluated once per realm, so that V8 optimizes it once for all nodes.
+
+export { createGoProbe } from './probe.ts'
 
 /** Runs a Go program as a node that communicates over stdin and stdout. */
 export function runGo(
@@ -19,6 +22,7 @@ export function runGo(
   port: NodePort,
   runtime: NodeRuntime,
   context: GoContext,
+  probe: GoProbe | undefined,
 ): MessageReceiver {
   const { wasm, processInfo, decodeUtf8 } = context
   let lastInput = ''
@@ -34,7 +38,7 @@ export function runGo(
       lastInput = line
       logs.library.expectInput()
       if (!isReading) timers.beginEvent()
-      machine.writeStdin(`${line}\n`)
+      machine.writeStdin(`${line}\n`, type)
     },
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
     describeSilence: () => (machine.isAwaitingInput ? '' : ". It isn't reading stdin"),
@@ -47,7 +51,9 @@ export function runGo(
     ...processInfo,
     readClock: () => (isReading ? clockOfReads() : clock()),
     onWrite: (fd, bytes) => (fd === 1 ? stdout.write(bytes) : logs.write(fd, bytes)),
+    decodeUtf8,
     timers,
+    probe,
     onExit(code) {
       const { detail, stack } = describeGoExit({
         code,
@@ -55,7 +61,7 @@ export function runGo(
         lastInput,
         library: logs.library,
       })
-      port.fail({ message: `${port.id} ${detail}`, stack }, protocolViolation)
+      port.fail({ message: `${port.id} ${detail}`, stack }, stack === '' ? protocolViolation : goPanic)
     },
     onError: (error) => port.fail(error, activity),
   })

@@ -42,7 +42,16 @@ function needsBuiltInModule(bundled: BundleResult): boolean {
 export function hashBundle(bundled: BundleResult): string {
   const text =
     bundled.kind === 'built' ? getKind(bundled.bundle).identify(bundled.bundle) : bundled.error.message
-  return createHash('sha256').update(text).digest('hex').slice(0, 16)
+  const prefix = bundled.kind === 'built' && bundled.bundle.kind === 'go' ? goSourcesPrefix : ''
+  return prefix + createHash('sha256').update(text).digest('hex').slice(0, 16)
+}
+
+const goSourcesPrefix = 'go-'
+
+/** Whether a saved hash proves that the program has changed. For Go, only another hash of its sources can. */
+export function hasChangedSince(savedHash: string, bundled: BundleResult): boolean {
+  const hash = hashBundle(bundled)
+  return hash !== savedHash && (savedHash.startsWith(goSourcesPrefix) || !hash.startsWith(goSourcesPrefix))
 }
 
 /** Maps a raw stack trace to the learner's source files and drops all other frames. */
@@ -52,5 +61,9 @@ export function resolveStack(rawStack: string, bundle: Bundle): ExitSite {
   const { file, line, column } = frames[0]
   const stack = frames.map(formatFrame).join('\n')
   const packageName = findPackageName(path.relative(path.dirname(bundle.file), file))
-  return { stack, location: { file: path.basename(file), line, column }, ...(packageName && { packageName }) }
+  return {
+    stack,
+    location: { file: getKind(bundle).nameFile(file, bundle), line, ...(column !== undefined && { column }) },
+    ...(packageName && { packageName }),
+  }
 }

@@ -1,3 +1,4 @@
+import path from 'node:path'
 import type { BundleResult, GoBundle } from '../program/bundle.ts'
 import { locateGoFrames } from '../program/go-frames.ts'
 import type { ProgramKind } from './kind.ts'
@@ -10,14 +11,21 @@ export const go: ProgramKind<GoBundle> = {
     stopsRunawaysEarly: true,
     skipsRepeatedShapes: true,
     skipsLimitRuns: true,
+    hasGoroutines: true,
   },
-  identify: ({ code, glue }) => `// Go\n${code}\n${glue}`,
-  identifyBuild: ({ code }) => code,
-  listSources: () => new Map(),
+  identify: ({ sourceHash }) => sourceHash,
+  identifyBuild: ({ sourceHash }) => sourceHash,
+  listSources: (bundle) => new Map(bundle.sources.map(({ file, text }) => [nameFile(file, bundle), text])),
   locateFrames: locateGoFrames,
-  prepareRecording: async () => undefined,
+  nameFile,
+  prepareRecording: async (bundle, options) =>
+    (await import('../recording/record-go.ts')).prepareGoRecording(bundle, options),
 }
 
 export async function buildForGo(file: string): Promise<BundleResult<GoBundle>> {
   return (await import('../build/go-build.ts')).buildGo(file)
+}
+
+function nameFile(file: string, bundle: GoBundle): string {
+  return path.relative(path.dirname(bundle.file), file).replaceAll(path.sep, '/')
 }

@@ -13,6 +13,8 @@ export type ProgramKind<Built extends Bundle = Bundle> = {
   listSources(bundle: Built): Map<string, string>
   /** The frames of a stack trace that are in the learner's files, innermost first. */
   locateFrames(stack: string, bundle: Built): SourceLocation[]
+  /** How a trace names one of those files. */
+  nameFile(file: string, bundle: Built): string
   /** Returns undefined if the program's code can't be recorded. */
   prepareRecording(bundle: Built, options: RecordingOptions): Promise<PreparedRecording | undefined>
 }
@@ -26,6 +28,8 @@ export type ExecutionTraits = {
   stopsRunawaysEarly?: true
   /** Set if a generated scenario gets only one run of each shape. */
   skipsRepeatedShapes?: true
+  /** Set if a recording ends by listing the waiting goroutines, so that it must end at the moment of interest. */
+  hasGoroutines?: true
   /** Set if the runs at a task's limits would take too long. */
   skipsLimitRuns?: true
 }

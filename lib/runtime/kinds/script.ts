@@ -1,3 +1,4 @@
+import path from 'node:path'
 import { removeRestoredNames } from '../build/class-names.ts'
 import type { ScriptBundle } from '../program/bundle.ts'
 import { removeRealmMark } from '../program/global-state.ts'
@@ -12,6 +13,7 @@ export const script: Omit<ProgramKind<ScriptBundle>, 'execution'> = {
   listSources: ({ sourceMap: { sources, sourcesContent } }) =>
     new Map(sources.map((file, index) => [file, sourcesContent[index] ?? ''])),
   locateFrames: locateScriptFrames,
+  nameFile: (file) => path.basename(file),
   // The parsers are slow to load.
   prepareRecording: async (bundle, options) =>
     (await import('../recording/record-script.ts')).prepareScriptRecording(bundle, options),

@@ -99,6 +99,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
     },
     findMessageSite: passedValues.findMessageSite,
     getLastSite: () => lastSite,
+    hasRun: () => lastSite !== -1,
     takeTimerSite() {
       const site = timerSite
       timerSite = -1

@@ -1,4 +1,5 @@
 import type { SourceMapPayload } from 'node:module'
+import type { GoSyntax } from './go-syntax.ts'
 import type { OtherRuntime } from './other-runtimes.ts'
 import type { SourceLocation } from './source-location.ts'
 
@@ -24,16 +25,24 @@ export type GoBundle = {
   code: string
   /** The toolchain's wasm_exec.js. */
   glue: string
-  /** Stack frames below this folder are in the learner's code. */
-  sourceRoot: string
+  /** The files of the learner's own packages. */
+  sources: GoSource[]
+  /** Covers every package outside the standard library. Unlike `code`, it doesn't depend on Go's version or on ours. */
+  sourceHash: string
 }
 
+/** `stackPath` names the file in stack traces. Without `syntax`, the program has no markers. */
+export type GoSource = { file: string; stackPath: string; text: string; syntax: GoSyntax | undefined }
+
 /** What a runner needs of a bundle. */
-export type Executable = Pick<ScriptBundle, 'kind' | 'code'> | Pick<GoBundle, 'kind' | 'code' | 'glue'>
+export type Executable =
+  | Pick<ScriptBundle, 'kind' | 'code'>
+  | (Pick<GoBundle, 'kind' | 'code' | 'glue'> & { sources: Pick<GoSource, 'stackPath'>[] })
 
 export function toExecutable(program: Executable): Executable {
-  const { kind, code } = program
-  return kind === 'go' ? { kind, code, glue: program.glue } : { kind, code }
+  if (program.kind !== 'go') return { kind: program.kind, code: program.code }
+  const { kind, code, glue, sources } = program
+  return { kind, code, glue, sources: sources.map(({ stackPath }) => ({ stackPath })) }
 }
 
 export type BundleResult<Built = Bundle> =

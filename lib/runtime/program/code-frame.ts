@@ -6,9 +6,12 @@ import { codeFrameColumns } from '@babel/code-frame'
 const maxLineLength = 500
 
 /** `line` and `column` are 1-based. */
-export function formatCodeFrame(source: string, line: number, column: number): string {
+export function formatCodeFrame(source: string, line: number, column: number | undefined): string {
   const clipped = source.replace(/.+/g, (text) => text.slice(0, maxLineLength))
   // Babel counts columns from 0, and marks the whole line if there is none, although its types require one.
-  const start = { line, column: (column > maxLineLength ? undefined : column - 1) as number }
+  const start = {
+    line,
+    column: (column === undefined || column > maxLineLength ? undefined : column - 1) as number,
+  }
   return codeFrameColumns(clipped, { start }, { linesAbove: 2, linesBelow: 2 })
 }

@@ -78,12 +78,32 @@ export type SourceOutline = {
   statements: (ColumnRange & { line: number; canResume: boolean; isOperand?: boolean })[]
   /**
    * Each `for…of`, `for…in` and `forEach`, with the code of its collection and the first statement of its body. `line` has
-   * the `for` or the `forEach`, which may end a chain of calls.
+   * the `for` or the `forEach`, which may end a chain of calls. A Go loop can block, so it has ended only if the `next` statement ran.
    */
-  loops: { start: SourcePosition; line: number; body: SourcePosition; collection: string }[]
+  loops: {
+    start: SourcePosition
+    line: number
+    body: SourcePosition
+    collection: string
+    next?: SourcePosition
+  }[]
   /** Each `&&=`, `||=` and `??=`, with the start of its right side, inside any parentheses. */
   logicalAssignments: { start: SourcePosition; operator: string; right: SourcePosition }[]
   reusedNames: string[]
+  /** Go only, where a constant's declaration never runs. */
+  constants?: { name: string; line: number }[]
+}
+
+/** A goroutine that was blocked inside the learner's code when the recording ended. */
+export type WaitingGoroutine = {
+  node: string
+  waitsFor: 'mutex' | 'reply' | 'send' | 'receive' | 'select' | 'wait-group' | 'condition' | 'sleep'
+  /** Its frames in the learner's code, innermost first. */
+  frames: CodeLine[]
+  /** The type of the message that it's handling, if it's one of the Maelstrom library's handlers and we know that. */
+  handles: string | undefined
+  /** For a mutex, a call that locked one of that name: the one that never unlocked it, or else the last. It may be a read of ours. */
+  lockedBy?: { call: RecordedCall; line: CodeLine; isLeftLocked: boolean } | undefined
 }
 
 /** What the learner's code did in one run. */
@@ -98,6 +118,8 @@ export type RecordedCode = {
   tagged?: { stubs: string[]; sources: { [file: string]: string[] } }
   /** In execution order. */
   calls: RecordedCall[]
+  /** Go only. Those of the nodes that were running at the time `at`, when the recording ended. */
+  goroutines?: { at: number; waiting: WaitingGoroutine[] }
   /** The index of the call that caused the run's unhandled rejection, if it has one. */
   rejectingCall?: number | undefined
   /** Set if the recording stopped early, at this simulated time in ms. */
@@ -111,6 +133,8 @@ export type RecordingLimit = {
   maxEvents?: number
   /** A simulated time. If `maxEvents` doesn't reach it, the calls at that time are recorded instead. */
   mustInclude?: number
+  /** The time of a failure. A Go recording ends just after it, so that its goroutines are those of the failure. */
+  failsAt?: number | undefined
 }
 
 export type CodeRecording =

@@ -2,20 +2,17 @@ import path from 'node:path'
 import type { GoBundle } from './bundle.ts'
 import type { SourceLocation } from './source-location.ts'
 
-/** A Go stack frame has two lines: the function, then a tab and "file:line". */
-export function locateGoFrames(stack: string, bundle: GoBundle): SourceLocation[] {
-  const sourceRoot = `${bundle.sourceRoot}${path.sep}`
-  return [...stack.matchAll(/^(?!created by )(\S+)\(.*\)\n\t(.+\.go):(\d+)/gm)]
-    .filter(
-      ([, , source = '']) => path.normalize(source).startsWith(sourceRoot) && !source.includes('/vendor/'),
-    )
-    .map(([, name = '', source = '', line]) => ({
-      file: path.normalize(source),
-      line: Number(line),
-      column: 1,
-      // "main.(*server).handle" becomes "main.server.handle".
-      name: name.replace(/[()*]/g, ''),
-    }))
+/** The frames in the learner's files. Each has two lines: the function, then a tab and "file:line". Go prints no column. */
+export function locateGoFrames(stack: string, { sources }: GoBundle): SourceLocation[] {
+  return [...stack.matchAll(/^(?!created by )(\S+)\(.*\)\n\t(.+\.go):(\d+)/gm)].flatMap(
+    ([, name = '', printed = '', line]) => {
+      const source = sources.find(({ stackPath }) => path.normalize(stackPath) === path.normalize(printed))
+      // "example.com/kit.(*Set[...]).Add" becomes "kit.Set.Add".
+      return source
+        ? { file: source.file, line: Number(line), name: name.replace(/.*\/|[()*]|\[\.\.\.\]/g, '') }
+        : []
+    },
+  )
 }
 
 /** The program's own functions in a stack trace from V8, innermost first. Go's linker writes punctuation as underscores. */

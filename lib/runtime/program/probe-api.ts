@@ -50,9 +50,34 @@ export type ProbeHost = {
   onChange(path: string, value: string | undefined, site: number): void
 }
 
+/** What a Go probe tells the host when a recording ends. See `GoEndState`. */
+export type GoEndHost = {
+  onStacks(stacks: string): void
+  onHandler(goroutine: number, type: string): void
+  onReadLine(callCount: number, site: number, count: number): void
+}
+
+/** One Go node at the end of a recording. */
+export type GoEndState = {
+  node: string
+  /** From `runtime.Stack`. */
+  stacks: string
+  /** For each goroutine in it, the type of the last message that the node had read when it started. */
+  handlers: [goroutine: number, type: string][]
+  /** The latest of the observer's reads to take each path, and how many calls the incarnation had made by then. */
+  reads: [callCount: number, site: number, count: number][]
+}
+
+/** A Go send is located by a stack trace, not by a marker. Its site is its file's index times this, plus its line. */
+export const goSitesPerFile = 2 ** 24
+
 /** The host's handle to one incarnation's probe. */
-export type ProbeControl = {
-  probe: Probe
+export type ProbeControl<Handle = Probe> = {
+  probe: Handle
+  /** Whether any of the program's code has run since `beginCall`. */
+  hasRun(): boolean
+  /** Go only. The node can't continue afterward. */
+  reportEnd?(host: GoEndHost): void
   /** Discards the lines that ran since the last call, because they handled the observer's reads. */
   beginCall(): void
   /** Reports the call to the host. Returns how many values it inspected. */
@@ -90,5 +115,6 @@ export type PreparedRecording = {
   program: Executable
   resolve(
     calls: ProbedCall[],
-  ): Pick<RecordedCode, 'sources' | 'outlines' | 'tagged'> & { calls: RecordedCall[] }
+    end: { at: number; states: GoEndState[] },
+  ): Pick<RecordedCode, 'sources' | 'outlines' | 'tagged' | 'calls' | 'goroutines'>
 }

@@ -1,17 +1,24 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 
-/** `line` and `column` are 1-based. */
-export type SourceLocation = { file: string; line: number; column: number; name?: string }
+/** `line` and `column` are 1-based. A Go stack trace has no columns. */
+export type SourceLocation = { file: string; line: number; column?: number | undefined; name?: string }
 
 /** "gossip (program.ts:12:5)" */
 export function formatFrame(frame: SourceLocation): string {
   return frame.name ? `${frame.name} (${formatLocation(frame)})` : formatLocation(frame)
 }
 
-/** "program.ts:12:5" */
-export function formatLocation(location: SourceLocation): string {
-  return `${path.basename(location.file)}:${location.line}:${location.column}`
+/** "program.ts:12:5". A relative path keeps its last folder, since another Go package's file may have the program's name. */
+export function formatLocation({ file, line, column }: SourceLocation): string {
+  const name = path.isAbsolute(file)
+    ? path.basename(file)
+    : file
+        .split('/')
+        .filter((part) => part !== '..')
+        .slice(-2)
+        .join('/')
+  return `${name}:${line}${column === undefined ? '' : `:${column}`}`
 }
 
 /** Returns undefined if the file is no longer readable. */

@@ -94,8 +94,16 @@ export type StdioShim =
   | { kind: 'node-js'; create(host: NodeJsHost): NodeJsModule }
   | {
       kind: 'go'
-      run(program: ProgramFactory, port: NodePort, runtime: NodeRuntime, context: GoContext): MessageReceiver
+      run(
+        program: ProgramFactory,
+        port: NodePort,
+        runtime: NodeRuntime,
+        context: GoContext,
+        probe: object | undefined,
+      ): MessageReceiver
       module: object
+      /** The handle from `createGoProbe`, if the program's code is being recorded. */
+      probe?: object | undefined
     }
 
 /** The exports of node-js/main.ts. */

@@ -78,7 +78,7 @@ export function boot(bridge: HostBridge): RealmInstance {
     if (shim.kind === 'node-js')
       return incarnation.installShim(shim.create).run(program, port, runtime, processInfo)
     // `shim` is a host object, so it mustn't become `this`.
-    const { run, module } = shim
+    const { run, module, probe } = shim
     const decodeUtf8 = (bytes: Uint8Array) => callHost(() => bridge.decodeUtf8(bytes))
     const context = {
       wasm: createWasmContext(module),
@@ -87,7 +87,7 @@ export function boot(bridge: HostBridge): RealmInstance {
       offerLog: incarnation.shimHost.offerLog,
       keepsLibraryLogs: bridge.keepsLibraryLogs,
     }
-    return { kind: 'stdio', receiver: run(program, port, runtime, context) }
+    return { kind: 'stdio', receiver: run(program, port, runtime, context, probe) }
   }
 
   return {

@@ -22,6 +22,7 @@ export function createPort(
   const { send, reportOversizedMessage, setTimer, log, fail, jsonFactory, maxMessageBytes } = bridge
   return {
     skipStackTraces: bridge.skipStackTraces,
+    readsAlways: bridge.readsAlways,
     initTimeoutMs: bridge.initTimeoutMs,
     id: bridge.id,
     ...copyNodeIds(bridge.nodeIds, bridge.id),

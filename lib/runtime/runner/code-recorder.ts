@@ -8,6 +8,7 @@ import type { RunEnd } from '../../simulator/trace/event.ts'
 import { observerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import type { TimerAction } from '../program/code-recording.ts'
 import type {
+  GoEndState,
   Probe,
   ProbeControl,
   ProbedCall,
@@ -37,7 +38,8 @@ export class CodeRecorder implements Recorder {
   readonly #usesStdio: boolean
   /** See `RecordedCode.from`. */
   readonly #from: number | undefined
-  readonly #controls = new Map<string, ProbeControl>()
+  readonly #controls = new Map<string, ProbeControl<unknown>>()
+  readonly #downNodes = new Set<string>()
   #batch: ProbedCall[] = []
   /** The latest call. It's kept after its code returns, because the observer may be the first to record its timer event. */
   #call: ProbedCall | undefined
@@ -69,6 +71,13 @@ export class CodeRecorder implements Recorder {
     const control = module.createProbe(this.#host)
     // Track no variables, or the first recorded call would seem to make the changes of all the skipped ones.
     if (this.#from !== undefined) control.probe.isStarting = false
+    this.#controls.set(node, control)
+    return control.probe
+  }
+
+  /** Likewise for Go. `create` belongs to the node's realm. */
+  attachGo(node: string, create: (host: ProbeHost) => ProbeControl<object>): object {
+    const control = create(this.#host)
     this.#controls.set(node, control)
     return control.probe
   }
@@ -119,6 +128,8 @@ export class CodeRecorder implements Recorder {
     const site = isOwnSend && !this.#isSkipped(call) ? this.#findSendSite(event.src, event.body) : undefined
     const id = this.#next.record(event)
     if (site !== undefined) call?.sends.push([id, site])
+    if (event.kind === 'crash') this.#downNodes.add(event.node)
+    if (event.kind === 'start') this.#downNodes.delete(event.node)
     if (event.kind === 'timer' && call !== undefined) call.eventId = id
     // A call that such an event triggers starts right after it.
     const isTrigger = event.kind === 'start' || (event.kind === 'deliver' && this.#controls.has(event.dest))
@@ -154,13 +165,37 @@ export class CodeRecorder implements Recorder {
   end(end: RunEnd): void {
     this.endCall()
     // If any code has run since the last call, it was the observer's read that threw.
-    if (end.kind === 'threw' && (this.#controls.get(end.node)?.getLastSite() ?? -1) !== -1) {
+    if (end.kind === 'threw' && this.#controls.get(end.node)?.hasRun()) {
       this.#addCall(end.node, observerLabel, end.at)
       this.endCall()
     }
     if (end.kind === 'threw' && this.#call) this.#call.lastVisits = this.#lastVisits
     this.#flush()
+    if (this.#from === undefined) for (const node of this.#controls.keys()) this.#reportEnd(node)
     this.#next.end(end)
+  }
+
+  #reportEnd(node: string): void {
+    const control = this.#controls.get(node)
+    if (control?.reportEnd === undefined || this.#downNodes.has(node)) return
+    const state: GoEndState = { node, stacks: '', handlers: [], reads: [] }
+    const areNumbers = (...values: unknown[]) => values.every((value) => typeof value === 'number')
+    try {
+      control.reportEnd({
+        onStacks(stacks) {
+          if (typeof stacks === 'string') state.stacks = stacks
+        },
+        onHandler(goroutine, type) {
+          if (areNumbers(goroutine) && typeof type === 'string') state.handlers.push([goroutine, type])
+        },
+        onReadLine(callCount, site, count) {
+          if (areNumbers(callCount, site, count)) state.reads.push([callCount, site, count])
+        },
+      })
+    } catch {
+      // The node has no memory left for its stacks. Never read the error.
+    }
+    sendToParent({ kind: 'go-end', state })
   }
 
   #findSendSite(node: string, body: Body): number {

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import path from 'node:path'
 import { isUint8Array } from 'node:util/types'
 import { promiseHooks, setFlagsFromString } from 'node:v8'
 import vm from 'node:vm'
@@ -18,6 +19,7 @@ import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Executable } from '../program/bundle.ts'
 import { hasRealmMark } from '../program/global-state.ts'
+import type { ProbeControl, ProbeHost } from '../program/probe-api.ts'
 import { compileScript, type ScriptOptions } from '../program/script.ts'
 import { programScriptName, realmScriptName } from '../program/script-names.ts'
 import type { Environment, HostBridge, ProgramFactory as Script, StdioShim } from '../realm/bridge.ts'
@@ -27,7 +29,13 @@ import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 
-type Factories = { program: Script; shim: StdioShim | undefined }
+type Factories = { program: Script; shim: StdioShim | undefined; createGoProbe?: GoModule['createGoProbe'] }
+
+/** The exports of ../go/main.ts. */
+type GoModule = {
+  runGo: Extract<StdioShim, { kind: 'go' }>['run']
+  createGoProbe(host: ProbeHost, stackPaths: string): ProbeControl<object>
+}
 
 /** Gets log lines as they're written, including those that the trace has no room for. */
 type LogWatcher = { readonly watchesLogs: boolean; watchLog(log: CallLog): void }
@@ -46,7 +54,7 @@ const shimScripts: { [Kind in StdioShim['kind']]?: vm.Script } = {}
 function getShimScript(kind: StdioShim['kind']): vm.Script {
   shimScripts[kind] ??= new vm.Script(
     kind === 'go'
-      ? `(function () { ${goSource}\nreturn __go.runGo })()`
+      ? `(function () { ${goSource}\nreturn __go })()`
       : `(function (__host) { ${nodeJsSource}\nreturn __nodeJs })`,
     { filename: realmScriptName },
   )
@@ -63,6 +71,8 @@ export class RealmProgram implements NodeProgram {
   readonly #script: vm.Script
   /** Go programs only. */
   readonly #wasmModule: object | undefined
+  /** The learner's files, one to a line, as Go's stack traces name them. */
+  readonly #stackPaths: string
   readonly #env: Environment
   readonly #pool: RealmPool
   readonly #inUse: { node: string; realm: PooledRealm }[] = []
@@ -95,6 +105,10 @@ export class RealmProgram implements NodeProgram {
     this.usesStdio = program.kind !== 'node-api'
     this.hasOneWakeUp = program.kind === 'go'
     this.#env = wasm ? selectGoEnvironment(wasm, env) : env
+    this.#stackPaths =
+      program.kind === 'go'
+        ? program.sources.map(({ stackPath }) => stackPath.replaceAll(path.sep, '/')).join('\n')
+        : ''
     this.#pool = pool
   }
 
@@ -187,7 +201,13 @@ export class RealmProgram implements NodeProgram {
     let hasMicrotasks = true
     return {
       start: () => {
-        const { program, shim } = this.#getFactories(realm)
+        const { program, shim, createGoProbe } = this.#getFactories(realm)
+        if (shim?.kind === 'go' && createGoProbe) {
+          const probe = this.#codeRecorder?.attachGo(host.id, (calls) =>
+            createGoProbe(calls, this.#stackPaths),
+          )
+          return instance.start(program, { ...shim, probe })
+        }
         const probe = this.#codeRecorder?.attach(host.id, realm.context)
         return instance.start(probe ? (program(probe) as Script) : program, shim)
       },
@@ -229,9 +249,11 @@ export class RealmProgram implements NodeProgram {
     // Frozen, because a stack trace's call sites can reveal a factory, and all the realm's nodes share it.
     const load = <Loaded>(script: vm.Script) => Object.freeze(script.runInContext(realm.context)) as Loaded
     const factories: Factories = { program: load(this.#script), shim: undefined }
-    if (this.#wasmModule)
-      factories.shim = { kind: 'go', run: load(getShimScript('go')), module: this.#wasmModule }
-    else if (this.usesStdio) factories.shim = { kind: 'node-js', create: load(getShimScript('node-js')) }
+    if (this.#wasmModule) {
+      const { runGo, createGoProbe } = load<GoModule>(getShimScript('go'))
+      factories.shim = { kind: 'go', run: Object.freeze(runGo), module: this.#wasmModule }
+      factories.createGoProbe = createGoProbe
+    } else if (this.usesStdio) factories.shim = { kind: 'node-js', create: load(getShimScript('node-js')) }
     this.#factories.set(realm, factories)
     return factories
   }
@@ -292,6 +314,7 @@ function createBridge(
       return hasRoom
     },
     dropLog: host.dropLog,
+    readsAlways: host.readsAlways,
     keepsLibraryLogs: host.keepsLibraryLogs,
     watchesLogs: () => logWatcher?.watchesLogs === true,
     watchLog,

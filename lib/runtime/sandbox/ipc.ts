@@ -1,9 +1,9 @@
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
-import type { Executable } from '../program/bundle.ts'
 import type { LogCut } from '../../simulator/trace/trace.ts'
-import type { ProbedCall } from '../program/probe-api.ts'
+import type { Executable } from '../program/bundle.ts'
+import type { GoEndState, ProbedCall } from '../program/probe-api.ts'
 import type { Environment } from '../realm/bridge.ts'
 import type { BodyBlock } from './body-blocks.ts'
 import type { PackedEvents } from './event-packing.ts'
@@ -67,6 +67,7 @@ export type RunnerMessage =
   /** Instrumented programs only: what their code did, or that the recording has exceeded its limits. */
   | { kind: 'code'; calls: ProbedCall[] }
   | { kind: 'code-too-large' }
+  | { kind: 'go-end'; state: GoEndState }
   /** The run is starting over, so the parent must discard its events. */
   | { kind: 'restart' }
   /** The run's result. The program may still be executing. */

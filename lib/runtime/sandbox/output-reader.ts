@@ -1,7 +1,7 @@
 import { type Cutoff, createCutoffEnd, type RunEnd, type TraceEvent } from '../../simulator/trace/event.ts'
 import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { LogCut, Trace } from '../../simulator/trace/trace.ts'
-import type { ProbedCall } from '../program/probe-api.ts'
+import type { GoEndState, ProbedCall } from '../program/probe-api.ts'
 import { EventUnpacker } from './event-packing.ts'
 import type {
   CallLog,
@@ -29,6 +29,7 @@ export type RunnerOutput = {
   events: TraceEvent[]
   logCut?: LogCut | undefined
   probedCalls: ProbedCall[]
+  goEndStates: GoEndState[]
   /** In watch mode, the latest call, what it has logged since the last of `events`, and where it may be looping. */
   call?: RunnerCall | undefined
   callLogs: CallLog[]
@@ -100,7 +101,14 @@ export class OutputReader {
     const { plan, earlierEvents } = options
     this.#options = options
     this.#unpacker = new EventUnpacker(plan, earlierEvents)
-    this.output = { plan, work: 0, events: this.#unpacker.events, probedCalls: [], callLogs: [] }
+    this.output = {
+      plan,
+      work: 0,
+      events: this.#unpacker.events,
+      probedCalls: [],
+      goEndStates: [],
+      callLogs: [],
+    }
   }
 
   /** Takes a message of `length` characters. Returns a status once the run is over. */
@@ -138,6 +146,9 @@ export class OutputReader {
         return this.#options.watch === 'memory' ? { kind: 'out-of-memory' } : undefined
       case 'code':
         output.probedCalls.push(...message.calls)
+        return undefined
+      case 'go-end':
+        output.goEndStates.push(message.state)
         return undefined
       case 'code-too-large':
         return { kind: 'out-of-memory' }
@@ -210,6 +221,7 @@ export class OutputReader {
     this.output.events = this.#unpacker.events
     this.output.logCut = undefined
     this.output.probedCalls = []
+    this.output.goEndStates = []
   }
 
   /** Stops a runner that the program has taken over, and a heavy run whose bodies don't compress. */

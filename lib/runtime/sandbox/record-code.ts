@@ -8,6 +8,9 @@ import type { RecordingOptions } from '../program/probe-api.ts'
 import type { RunnerResult } from './output-reader.ts'
 import type { ProgramRunner } from './sandbox.ts'
 
+/** The simulator's clock counts microseconds. */
+const momentMs = 0.001
+
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each call. A run that threw or
  * exceeded a cap is recorded up to that point, unless it `wasCutOff`.
@@ -21,7 +24,7 @@ export async function recordCode(
   if (sandbox.record === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
-  const { from, until } = selectInterval(trace, limit)
+  const { from, until } = selectInterval(trace, limit, getKind(bundle).execution.hasGoroutines)
   if (until === undefined && wasCutOff(trace)) return { kind: 'unavailable', reason: 'too-large' }
 
   const prepared = await getKind(bundle).prepareRecording(bundle, { auditsWrites, stubs })
@@ -32,7 +35,10 @@ export async function recordCode(
     return { kind: 'unavailable', reason: rerun.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
   if (!isSameRun(trace, rerun, until, from)) return { kind: 'unavailable', reason: 'program-changed' }
 
-  const { calls, ...code } = prepared.resolve(rerun.probedCalls)
+  const { calls, ...code } = prepared.resolve(rerun.probedCalls, {
+    at: until === undefined ? trace.end.at : until - momentMs,
+    states: rerun.goEndStates,
+  })
   return {
     kind: 'recorded',
     file: bundle.file,
@@ -45,10 +51,12 @@ export async function recordCode(
 }
 
 function selectInterval(
-  { events }: Trace,
-  { maxEvents = Infinity, mustInclude = -Infinity }: RecordingLimit,
+  { events, end }: Trace,
+  { maxEvents = Infinity, mustInclude = -Infinity, failsAt = Infinity }: RecordingLimit,
+  endsAtFailure = false,
 ) {
   const until = events[maxEvents]?.at
+  if (endsAtFailure && failsAt < (until ?? end.at)) return { until: failsAt + momentMs }
   if (until === undefined || mustInclude < until) return { until }
   return { from: mustInclude, until: events.find(({ at }) => at > mustInclude)?.at }
 }

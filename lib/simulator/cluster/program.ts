@@ -31,6 +31,7 @@ export type NodeHost = {
   dropLog(nodeLimit?: number): void
   /** See `Plan`. */
   keepsLibraryLogs: boolean
+  readsAlways: boolean
   fail(failure: UncaughtError): void
   dropMessage(reason: DiscardReason): void
 }

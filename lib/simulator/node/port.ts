@@ -5,6 +5,8 @@ export type NodePort = {
   skipStackTraces?: boolean
   /** How long a stdin/stdout node may take to reply to `init`, if not as long as in Maelstrom. */
   initTimeoutMs?: number | undefined
+  /** See `Plan`. */
+  readsAlways?: boolean
   id: string
   nodeIds: string[]
   /** Defaults to a copy of `nodeIds` without `id`. A realm must set it, because the default calls an array's method. */

@@ -38,7 +38,7 @@ const initCorrectionMs = 100
  */
 const untyped = 'untyped'
 
-type LinePort = Pick<NodePort, 'id' | 'nodeIds' | 'send' | 'fail' | 'initTimeoutMs'>
+type LinePort = Pick<NodePort, 'id' | 'nodeIds' | 'send' | 'fail' | 'initTimeoutMs' | 'readsAlways'>
 
 export type StdioProgram = {
   /** Writes a serialized message of the given type to standard input. */
@@ -101,6 +101,7 @@ export class StdioNode {
       for (let index = 0; index < requests.length; index++) onReply(index, undefined)
       return
     }
+    if (this.#port.readsAlways) this.#changes.invalidate()
     if (this.#cachedReplies.length === requests.length && !this.#changes.mayHaveChanged) {
       for (let index = 0; index < requests.length; index++) onReply(index, this.#cachedReplies[index])
       return

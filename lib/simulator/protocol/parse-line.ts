@@ -10,8 +10,11 @@ export const spoofedSource = 'a message with a spoofed "src"'
 /** The label for a missing or invalid `init_ok`. The program has seen none of the messages in the trace. */
 export const failedInit = 'a failed "init"'
 
+/** The label for a Go node's exit with a stack trace. Any of its goroutines may have been running. */
+export const goPanic = 'a panic'
+
 export const isProtocolViolation = (label: string) =>
-  [protocolViolation, spoofedSource, failedInit].includes(label)
+  [protocolViolation, spoofedSource, failedInit, goPanic].includes(label)
 
 // Captured before the learner's code can replace them.
 const { parse, stringify } = JSON

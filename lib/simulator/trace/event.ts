@@ -130,12 +130,13 @@ export type RacingAccess = {
 export type AbnormalExit = { at: number; node: string; while: string } & ExitSite
 
 /**
- * `location` is the innermost frame in the learner's code, and its `file` is a base name.
+ * `location` is the innermost frame in the learner's code, and its `file` is a base name. In Go, it's a path from the
+ * program's folder, and there's no column.
  * `packageName` is set if an npm package has that file.
  */
 export type ExitSite = {
   stack: string
-  location?: { file: string; line: number; column: number }
+  location?: { file: string; line: number; column?: number }
   packageName?: string
 }
 

@@ -10,7 +10,7 @@ import { getGroupId, killGroupsSync, spawnGroup } from '../../runtime/process/pr
 import type { SourceLocation } from '../../runtime/program/source-location.ts'
 
 /** `message` has a further line for each of the compiler's reasons. */
-export type CompilerError = SourceLocation & { code: number; message: string }
+export type CompilerError = SourceLocation & { column: number; code: number; message: string }
 
 /**
  * The script of the installation's own compiler. It runs outside the sandbox, so we never look beside the program, which

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
-import { normalizeRealTimeEvents } from '../../../lib/extras/maelstrom/processes/normalize-events.ts'
 import { renderExplanation } from '../../../lib/render/pictures/explanation/explanation.ts'
 import { createViewer } from '../../../lib/render/viewer/viewer-state.ts'
 import { toFailureDetails } from '../../../lib/report/failure-details.ts'
@@ -10,7 +9,7 @@ import { Run } from '../../../lib/rules/checks/run.ts'
 import { step } from '../../../lib/rules/checks/steps.ts'
 import { checkReadsArePure } from '../../../lib/rules/checks/values/reads.ts'
 import { checkNoPhantoms } from '../../../lib/rules/checks/values/set-workload.ts'
-import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { recordCode } from '../../../lib/runtime/sandbox/record-code.ts'
 import { expectSameAccount } from '../../examples/same-account.ts'
 import { plainStyle } from '../../render/style.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
@@ -121,13 +120,17 @@ describe('without a recording', () => {
     expect(listEvents(noPhantoms, simulate({ onPush: (values) => void values.push(1111) }))).toEqual([
       write,
       '110 n1>n2 push',
+      'stores 1111',
       '110 n2 listed 1111 again.',
     ])
   })
 
   it("doesn't claim to have seen a real process's timer", () => {
     const { trace } = simulate({ onPush: storeZeroLater })
-    const polled = new Run({ ...trace, events: normalizeRealTimeEvents(trace.events, trace.plan, new Map()) })
+    const events = trace.events.map((event) =>
+      event.kind === 'learn' ? { ...event, observedAt: event.at } : event,
+    )
+    const polled = new Run({ ...trace, events })
     expect(listEvents(noPhantoms, polled)[0]).toMatch(/^610 A timer probably fired on n2/)
   })
 

@@ -14,7 +14,7 @@ import { formatWithBiome } from '../../support/biome.ts'
 
 const tasks = allTasks(track)
 const stubs = tasks.flatMap((task) =>
-  listStubVersions(task).map((text, version) => ({ task, text, file: `${task.number}-${version}.ts` })),
+  listStubVersions(task, 'ts').map((text, version) => ({ task, text, file: `${task.number}-${version}.ts` })),
 )
 
 function expectSameStub(formatted: string, { task, text }: (typeof stubs)[number]): void {
@@ -25,7 +25,7 @@ function expectSameStub(formatted: string, { task, text }: (typeof stubs)[number
 }
 
 it('has every stub in the history (`npm run stubs` adds the new ones)', async () => {
-  const history = Object.fromEntries(tasks.map((task) => [task.number, listStubVersions(task)]))
+  const history = Object.fromEntries(tasks.map((task) => [task.number, listStubVersions(task, 'ts')]))
   await expect(`${JSON.stringify(history, null, 2)}\n`).toMatchFileSnapshot(
     '../../../exercises/stub-history.json',
   )

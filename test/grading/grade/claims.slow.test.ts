@@ -6,7 +6,7 @@ import { buildJob } from '../../../lib/grading/grade/job.ts'
 import { reportJudgment } from '../../../lib/grading/grade/report-judgment.ts'
 import { runScenarios } from '../../../lib/grading/grade/run-scenarios.ts'
 import { decideVerdict } from '../../../lib/grading/grade/verdict.ts'
-import { findLeadingCheck, listDataFailures } from '../../../lib/report/report.ts'
+import { findLeadingCheck, listHintedCauses } from '../../../lib/report/report.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { readProgram } from '../../support/program-files.ts'
@@ -35,7 +35,7 @@ it.each([
     expect.objectContaining({ status: 'failed', scenario: unusualScenario }),
   )
   expect(findLeadingCheck(report)?.scenario).toBe('partition')
-  expect(listDataFailures(report)).toEqual([])
+  expect(listHintedCauses(report)).toEqual([])
 })
 
 it('blames neither shared memory nor the protocol for a read that returns a tombstone', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { replay } from '../../../lib/grading/grade/replay.ts'
-import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
+import { hasGoToolchain } from '../../../lib/runtime/build/go-command.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { readProgram } from '../../support/program-files.ts'
 

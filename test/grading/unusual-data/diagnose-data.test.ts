@@ -13,7 +13,7 @@ import { paintPlain } from '../../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../../lib/render/format/symbols.ts'
 import { renderBriefReport } from '../../../lib/render/print/brief-report.ts'
 import { renderReport } from '../../../lib/render/print/report-text.ts'
-import { listDataFailures } from '../../../lib/report/report.ts'
+import { listHintedCauses } from '../../../lib/report/report.ts'
 import { reportSchema } from '../../../lib/report/report-schema.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
@@ -73,7 +73,7 @@ it('names numbers that are read back as strings, in a scripted run', async () =>
   const graded = await report('1.1', 'one-node', store('seen[message] = true', 'Object.keys(seen)'))
   expect(graded.mistakes).toMatchObject([{ slug: 'type-coercion', unusualData: { value: 0 } }])
   const hints = readTaskHints((await harness.createGradeOptions('1.1')).task)
-  expect(pickNextHint(hints, [], listDataFailures(graded))?.checks).toEqual([unusualDataTag])
+  expect(pickNextHint(hints, [], listHintedCauses(graded))?.checks).toEqual([unusualDataTag])
 })
 
 it("names a store's key", async () => {
@@ -102,7 +102,7 @@ it.each([
 ])("doesn't blame data if the program %s", async (_, task, scenario, source) => {
   const graded = await report(task, scenario, source)
   expect(graded.verdict).not.toBe('passed')
-  expect(listDataFailures(graded)).toEqual([])
+  expect(listHintedCauses(graded)).toEqual([])
 })
 
 it('reruns nothing if the failing run has only plain data', async () => {

@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
-import { compileWasm, hasGoToolchain, readGoSettings } from '../../../lib/runtime/build/go-build.ts'
-import { writeGoOverlay } from '../../../lib/runtime/build/go-overlay.ts'
+import { hasGoToolchain, readGoSettings } from '../../../lib/runtime/build/go-command.ts'
+import { compileWasm } from '../../../lib/runtime/build/go-compile.ts'
+import { patchStandardLibrary } from '../../../lib/runtime/build/go-overlay.ts'
 import type { Bundle } from '../../../lib/runtime/program/bundle.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
@@ -18,8 +19,12 @@ const folder = createTempDir({ 'main.go': source })
 async function build(changes: { GOVERSION?: string }) {
   const settings = await readGoSettings(folder)
   const output = path.join(folder, 'main.wasm')
-  const compiled = await compileWasm('main.go', folder, output, { ...settings, ...changes })
-  return { kind: 'go' as const, file: path.join(folder, 'main.go'), ...compiled, sourceRoot: folder }
+  const compiled = await compileWasm(['main.go'], {
+    cwd: folder,
+    output,
+    settings: { ...settings, ...changes },
+  })
+  return { kind: 'go' as const, file: path.join(folder, 'main.go'), ...compiled }
 }
 
 async function run(bundle: Bundle, type: string) {
@@ -60,11 +65,11 @@ describe.skipIf(!(await hasGoToolchain()))(
     it('are left out for a downloaded toolchain, or if the source differs', async () => {
       const toolchain = await readGoSettings(folder)
       const changed = createTempDir({ 'src/syscall/fs_js.go': '\npackage syscall\n' })
-      expect(await writeGoOverlay(folder, toolchain)).toContain('-overlay')
+      expect((await patchStandardLibrary(toolchain)).size).toBeGreaterThan(0)
       expect(
-        await writeGoOverlay(folder, { ...toolchain, GOMODCACHE: path.dirname(toolchain.GOROOT) }),
-      ).toEqual([])
-      expect(await writeGoOverlay(folder, { ...toolchain, GOROOT: changed })).toEqual([])
+        await patchStandardLibrary({ ...toolchain, GOMODCACHE: path.dirname(toolchain.GOROOT) }),
+      ).toEqual(new Map())
+      expect(await patchStandardLibrary({ ...toolchain, GOROOT: changed })).toEqual(new Map())
     })
 
     it('give the same values and errors for valid and invalid JSON', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import { fullMeshTopology } from '../../../lib/rules/scenarios/topologies.ts'
-import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
+import { hasGoToolchain } from '../../../lib/runtime/build/go-command.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { createPlan, request } from '../../support/run.ts'

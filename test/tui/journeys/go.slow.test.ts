@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
+import { hasGoToolchain } from '../../../lib/runtime/build/go-command.ts'
 import { gradeAsJson, runWorkbench } from '../../cli/in-process.ts'
 import { createCleanEnv, createDirWithWorkspace, executable } from '../../cli/workbench.ts'
 import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'

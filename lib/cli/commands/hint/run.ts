@@ -13,8 +13,8 @@ import { wrap, wrapIndented } from '../../../render/format/text.ts'
 import {
   addLikelyCause,
   type CheckResult,
-  listDataFailures,
   listFailuresAndMissedStars,
+  listHintedCauses,
 } from '../../../report/report.ts'
 import { loadLastResult } from '../../../submission/load-runs.ts'
 import { announceProgram } from '../../printing/announce-program.ts'
@@ -129,7 +129,7 @@ function loadFailedChecks(task: Task, learner: Learner | undefined, context: Cli
   announceProgram({ task, file: last.report.file, workspace: learner.workspace }, context)
   const { report } = last
   return addLikelyCause(
-    [...listDataFailures(report), ...listFailuresAndMissedStars(report)],
+    [...listHintedCauses(report), ...listFailuresAndMissedStars(report)],
     report.mistakes[0],
   )
 }

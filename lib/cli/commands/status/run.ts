@@ -2,7 +2,12 @@ import { ignoreUserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { listSeenHints } from '../../../course/track/next-hint.ts'
 import { readTaskHints } from '../../../course/track/task-text.ts'
-import { findProgramFile, isTaskStarted, nameProgram } from '../../../course/workspace/current-program.ts'
+import {
+  findProgramFile,
+  findTaskLanguage,
+  isTaskStarted,
+  nameProgram,
+} from '../../../course/workspace/current-program.ts'
 import { readAttempts } from '../../../course/workspace/journal.ts'
 import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
@@ -44,7 +49,7 @@ function describeProgress(
 ): string[] {
   const { workspace, progress } = learner
   const { attempts, hintsSeen, lastCommand: command } = getTaskProgress(progress, task)
-  const hints = readTaskHints(task)
+  const hints = readTaskHints(task, findTaskLanguage(workspace, task))
   const seen = listSeenHints(hints, hintsSeen)
   const file = findProgramFile(workspace, task)
   const name = command ?? nameProgram(workspace, task, file)

@@ -11,14 +11,9 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { isGoFile } from '../../../common/language.ts'
-import {
-  compileWasm,
-  findModuleRoot,
-  findPrograms,
-  go,
-  parseGoErrors,
-  readGoSettings,
-} from '../../../runtime/build/go-build.ts'
+import { findModuleRoot, listGoFiles, parseGoErrors } from '../../../runtime/build/go-build.ts'
+import { go, readGoSettings } from '../../../runtime/build/go-command.ts'
+import { compileWasm, type GoPackage } from '../../../runtime/build/go-compile.ts'
 import type { BuildError, BundleResult } from '../../../runtime/program/bundle.ts'
 import { isWithin } from './files.ts'
 
@@ -85,14 +80,22 @@ async function buildIn(
   for (const target of targets) {
     try {
       await checkReplacements(findModuleRoot(folder), copy)
-      const packages = await listPackages(target, folder)
-      checkPackages(packages)
-      const compiled = await compileWasm(target, folder, output, settings)
-      for (const source of listSources(packages, copy)) onRead(path.join(root, source))
-      return {
-        kind: 'built',
-        bundle: { kind: 'go', file, ...compiled, sourceRoot: path.normalize(virtualRoot) },
-      }
+      let read: string[] = []
+      const compiled = await compileWasm([target], {
+        cwd: folder,
+        output,
+        settings,
+        findOrigin(source) {
+          const name = path.relative(copy, source)
+          return { file: path.join(root, name), stackPath: getVirtualPath(name), prefix: formatPin(name) }
+        },
+        onPackages(packages) {
+          checkPackages(packages)
+          read = listSources(packages, copy)
+        },
+      })
+      for (const source of read) onRead(path.join(root, source))
+      return { kind: 'built', bundle: { kind: 'go', file, ...compiled } }
     } catch (error) {
       const { code, stderr = '' } = error as { code?: unknown; stderr?: string }
       const modules = listMissingModules(stderr)
@@ -123,7 +126,7 @@ async function prepareModule(scratch: string, file: string, root: string, goVers
   const folder = path.join(copy, path.relative(root, path.dirname(file)))
   const hasModule = findModuleRoot(folder) !== scratch
   if (!hasModule) writeFileSync(path.join(copy, 'go.mod'), defaultModule)
-  const programs = await findPrograms(folder)
+  const { programs } = await listGoFiles(folder)
   if (programs.length > 1) for (const other of programs) if (other !== name) rmSync(path.join(folder, other))
 
   // Loose files next to the program may be its helpers or unrelated, so fall back to the file alone.
@@ -177,8 +180,13 @@ function copyForBuild(root: string, copy: string): void {
 /** Disables the file's line directives and adds our own. TextDecoder drops a BOM, which is valid only at offset 0. */
 function pinLocations(content: Buffer, name: string): string {
   const source = new TextDecoder().decode(content).replace(/(^\/\/|\/\*)line /gm, '$1LINE ')
-  return `//line ${virtualRoot}/${name.replaceAll(path.sep, '/').replaceAll('\n', ' ')}:1:1\n${source}`
+  return formatPin(name) + source
 }
+
+const getVirtualPath = (name: string): string =>
+  `${virtualRoot}/${name.replaceAll(path.sep, '/').replaceAll('\n', ' ')}`
+
+const formatPin = (name: string): string => `//line ${getVirtualPath(name)}:1:1\n`
 
 /** Go ignores replace directives outside the main module. */
 async function checkReplacements(module: string, copy: string): Promise<void> {
@@ -187,25 +195,6 @@ async function checkReplacements(module: string, copy: string): Promise<void> {
   for (const { Old, New } of replacements)
     if (!New.Version && !isWithin(copy, path.resolve(module, New.Path)))
       throw new SubmissionError(`go.mod must replace ${Old.Path} with a relative path inside the submission`)
-}
-
-type GoPackage = {
-  Name: string
-  Dir: string
-  Standard?: true
-  GoFiles?: string[]
-  EmbedFiles?: string[]
-  SFiles?: string[]
-}
-
-/** Lists `target` last, after its dependencies. */
-async function listPackages(target: string, folder: string): Promise<GoPackage[]> {
-  const listing = await go(
-    ['list', '-deps', '-json=Name,Dir,Standard,GoFiles,EmbedFiles,SFiles', target],
-    folder,
-    {},
-  )
-  return listing.split(/^(?=\{)/m).map((json) => JSON.parse(json))
 }
 
 /** The assembler can #include any file. Dependencies are checked too, because a learner can publish a module. */

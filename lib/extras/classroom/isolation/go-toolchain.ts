@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { compileWasm, readGoSettings, wasmTarget } from '../../../runtime/build/go-build.ts'
+import { readGoSettings, wasmTarget } from '../../../runtime/build/go-command.ts'
+import { compileWasm } from '../../../runtime/build/go-compile.ts'
 import type { Isolation, Mounts } from './bubblewrap.ts'
 import { PublicModules } from './public-modules.ts'
 
@@ -41,7 +42,8 @@ export async function prepareGoToolchain(tempFolder: string, isolation: Isolatio
   }
   const imports = commonPackages.map((name) => `import _ "${name}"\n`).join('')
   writeFileSync(path.join(folder, 'main.go'), `package main\n${imports}func main() {}\n`)
-  await compileWasm('main.go', folder, path.join(folder, 'main.wasm'), { ...settings, ...env }, env)
+  const output = path.join(folder, 'main.wasm')
+  await compileWasm(['main.go'], { cwd: folder, output, settings: { ...settings, ...env }, env })
   const parts = toolchainParts.map((part) => path.join(GOROOT, part)).filter(existsSync)
   const mounts = Object.fromEntries([...parts, GOCACHE, modules.folder].map((source) => [source, source]))
   return { env, mounts, modules }

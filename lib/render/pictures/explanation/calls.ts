@@ -1,4 +1,5 @@
 import { pluralize } from '../../../common/format.ts'
+import { getLanguage } from '../../../common/language.ts'
 import type { CallExcerpt, ExcerptFunction } from '../../../report/explanation.ts'
 import { shortenFunction } from '../../../report/shorten-function.ts'
 import type { ColumnRange, SyntaxToken } from '../../../runtime/program/code-recording.ts'
@@ -69,7 +70,10 @@ const tokensByFunction = new WeakMap<ExcerptFunction, SyntaxToken[][]>()
 /** A function's lines with their syntax. `omission` counts the lines left out above one, and `dedent` is in columns. */
 export function layOutFunction(code: ExcerptFunction, keyLine: number, maxLines = Infinity) {
   const tokens = tokensByFunction.getOrInsertComputed(code, () =>
-    listSyntaxTokens(code.lines.map(({ text }) => text)),
+    listSyntaxTokens(
+      code.lines.map(({ text }) => text),
+      getLanguage(code.file),
+    ),
   )
   const highlighted = code.lines.map(({ skipped: first, alsoSkipped = [], ...line }, index) => {
     const skipped = first ? [first, ...alsoSkipped] : []

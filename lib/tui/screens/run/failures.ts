@@ -5,8 +5,8 @@ import {
   type CheckResult,
   type Diagnosis,
   failedChecks,
-  listDataFailures,
   listFailuresAndMissedStars,
+  listHintedCauses,
 } from '../../../report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { type CompletedRun, getReport, type RunState } from './state.ts'
@@ -36,8 +36,8 @@ export function listFailedChecks(run: RunState | undefined) {
   const shown = run?.viewer?.focus?.check
   const report = getReport(run)
   const failed = report ? listFailuresAndMissedStars(report) : []
-  const isDiagnosed = run && (!shown || getDiagnosis(run))
-  const data = report && isDiagnosed ? listDataFailures(report) : []
+  const isDiagnosed = run && (!shown || getDiagnosis(run) || report?.explanation?.isBlocked)
+  const data = report && isDiagnosed ? listHintedCauses(report) : []
   return addLikelyCause(
     [...data, ...(shown ? [shown] : []), ...failed],
     isDiagnosed ? report?.mistakes[0] : undefined,

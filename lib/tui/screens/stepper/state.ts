@@ -92,7 +92,7 @@ function reduceStepper(state: StepperState, action: StepperAction): StepperState
 }
 
 const reasons: Record<Extract<CodeRecording, { kind: 'unavailable' }>['reason'], string> = {
-  'unsupported-language': 'Only TypeScript and JavaScript programs show their lines and variables.',
+  'unsupported-language': "The workbench can't record which lines of this program ran.",
   'program-changed': 'Your program has changed since this run. Grade it again to see its code.',
   'too-large': 'This run is too large to show its lines and variables.',
   'did-not-finish': 'The program ran out of time or memory, so its lines and variables are unknown.',

@@ -182,7 +182,7 @@ it.each([
 })
 
 it("takes an earlier release's reformatted stub for a missing submission", async () => {
-  const [oldStub = ''] = allTasks(loadTrack()).flatMap(listStubVersions)
+  const [oldStub = ''] = allTasks(loadTrack()).flatMap((task) => listStubVersions(task, 'ts'))
   const cwd = createTempDir({ 'in/ada/0.1.ts': oldStub.replaceAll("'", '"'), 'in/bo/0.1.ts': passing })
   expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'missing', bo: 'passed' })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hasGoToolchain } from '../../../../lib/runtime/build/go-build.ts'
+import { hasGoToolchain } from '../../../../lib/runtime/build/go-command.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createTempDir } from '../../../cli/workbench.ts'
 

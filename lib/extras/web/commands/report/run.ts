@@ -10,7 +10,7 @@ import { writeGeneratedFile } from '../../../../course/workspace/user-files.ts'
 import type { GradeResult } from '../../../../grading/grade/result.ts'
 import { formatPath } from '../../../../render/format/text.ts'
 import { parseRunId } from '../../../../report/run-id.ts'
-import { bundleProgram, hashBundle } from '../../../../runtime/kinds/bundle.ts'
+import { bundleProgram, hasChangedSince } from '../../../../runtime/kinds/bundle.ts'
 import { findLastGradedTask, loadLastResult, reproduceRun } from '../../../../submission/load-runs.ts'
 import { pageMarker } from '../../page.ts'
 import { renderReportPage } from '../../report-page.ts'
@@ -59,7 +59,7 @@ async function loadResult(
     context.notify(
       "The graded run can't be reproduced, so the report omits it. Grade the program again to include it.",
     )
-  else if (hashBundle(await bundleProgram(report.file)) !== report.programHash)
+  else if (hasChangedSince(report.programHash, await bundleProgram(report.file)))
     context.notify('The program has changed since it was graded. The report shows the earlier version.')
   return { report, ...reproduced }
 }

@@ -1,0 +1,235 @@
+// A Go node that fails to reply or to send may have a goroutine that can't continue. This says where the goroutines were
+// waiting when the check failed. Go doesn't record who holds a mutex, so no text claims to know that.
+
+import path from 'node:path'
+import { groupBy } from '../../common/collections.ts'
+import { escapeText } from '../../common/escape.ts'
+import type { CallExcerpt, ExplainedEvent } from '../../report/explanation.ts'
+import type { CheckResult } from '../../report/report.ts'
+import type { CodeLine, WaitingGoroutine } from '../../runtime/program/code-recording.ts'
+import { formatLocation } from '../../runtime/program/source-location.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
+import { failedInit } from '../../simulator/protocol/parse-line.ts'
+import type { CallIndex } from './calls.ts'
+import { buildNotedExcerpt, listMarks } from './excerpt.ts'
+import type { Subject } from './subject.ts'
+import { describeCall, type LineNote } from './wording.ts'
+
+export type StuckGoroutines = {
+  /** In time order. */
+  events: ExplainedEvent[]
+  /** One of those, if its goroutine accounts for the failure. Its code comes first. */
+  blamed: ExplainedEvent | undefined
+  /** Set if that goroutine is waiting for a mutex, or is the handler that didn't reply. */
+  cause: { kind: 'mutex' | 'handler'; title: string; fix: string; observed: string } | undefined
+  excerpts: CallExcerpt[]
+}
+
+/** Goroutines that wait for the same thing at the same line. */
+type Group = [WaitingGoroutine, ...WaitingGoroutine[]]
+
+/** From the most likely to be a bug. An idle worker waits in the last three ways. */
+const waits: Record<WaitingGoroutine['waitsFor'], string> = {
+  mutex: 'waiting for a mutex',
+  reply: 'waiting for a reply',
+  send: 'waiting to send on a channel',
+  'wait-group': 'waiting for a WaitGroup',
+  condition: 'waiting for a Cond',
+  receive: 'waiting to receive from a channel',
+  select: 'waiting in a select',
+  sleep: 'sleeping',
+}
+const mayBeIdle = ({ waitsFor, handles }: WaitingGoroutine) =>
+  handles === undefined && ['condition', 'receive', 'select', 'sleep'].includes(waitsFor)
+
+const maxGroups = 3
+/** A function that has run this recently is making progress. */
+const stalledAfterMs = 1000
+
+/** Returns undefined unless a Go node failed by doing nothing, and has a goroutine that may say why. */
+export function findStuckGoroutines(
+  check: CheckResult,
+  subject: Subject,
+  calls: CallIndex,
+): StuckGoroutines | undefined {
+  const { at = -Infinity, waiting = [] } = calls.recording.goroutines ?? {}
+  if (at < subject.endsAt - 0.001) return undefined
+  const request = findUnansweredType(check, subject, calls)
+  if (request === undefined && subject.cause?.kind !== 'missing') return undefined
+  const node = subject.cause?.node ?? subject.nodes[0]
+  const rank = ([{ waitsFor }]: Group) => Object.keys(waits).indexOf(waitsFor)
+  const groups = [...groupBy(waiting, identify).values()].sort((a, b) => rank(a) - rank(b))
+  const own = groups.filter(([first]) => first.node === node)
+  const stalled = own.filter(([first]) => first.waitsFor === 'mutex' || isStalled(first, at, calls))
+  const handler = own.find(([{ handles }]) => request !== undefined && handles === request)
+  const blocked = (request === undefined ? stalled : own).filter(([first]) => !mayBeIdle(first))
+  // Without the library, a node has no handlers that we can name.
+  const lead = handler ?? blocked.find(([{ handles }]) => request === undefined || handles === undefined)
+  const isLock = lead?.[0].waitsFor === 'mutex'
+  // A node that waits for a peer may be waiting for that peer's mutex.
+  const peers = own.some(([{ waitsFor }]) => waitsFor === 'reply')
+    ? groups.filter(([first]) => first.node !== node && first.waitsFor === 'mutex').slice(0, 1)
+    : []
+  const isWorthShowing = ([first]: Group) =>
+    first.waitsFor !== 'mutex' && (first.waitsFor !== 'sleep' || first.handles !== undefined)
+  const others = (lead && request !== undefined ? own : stalled).filter(isWorthShowing)
+  const lockedBy = lead?.[0].lockedBy
+  // A mutex that was left locked needs no other suspect.
+  const suspects = lockedBy?.isLeftLocked ? others.filter(([first]) => !mayBeIdle(first)) : others
+  const shown = [...new Set([...(lead ? [lead] : []), ...suspects, ...(isLock ? [] : peers)])].slice(
+    0,
+    lead ? maxGroups : 1,
+  )
+  if (shown.length === 0) return undefined
+  const cause = lead && (isLock ? mutexCause : lead === handler ? handlerCause : undefined)
+  return describeStuck({ shown, lead, cause, at }, subject, calls)
+}
+
+/** `shown` starts with `lead`, the goroutines that account for the failure, if there are any. */
+type Selection = {
+  shown: Group[]
+  lead: Group | undefined
+  cause: typeof mutexCause | typeof handlerCause | undefined
+  at: number
+}
+
+function describeStuck(
+  { shown, lead, cause, at }: Selection,
+  subject: Subject,
+  calls: CallIndex,
+): StuckGoroutines {
+  const lockedBy = lead?.[0].lockedBy
+  const isLock = cause?.kind === 'mutex'
+  const described = shown.map((group) => describeGroup(group, at, subject, calls))
+  const [first, ...rest] = described
+  // A goroutine that began to wait in the call that locked the mutex is shown in that call.
+  const inLockingCall = rest.filter(({ note }) =>
+    lockedBy?.call.lines.some(({ file, line }) => file === note.line.file && line === note.line.line),
+  )
+  const lock =
+    lockedBy &&
+    describeLock(
+      lockedBy,
+      inLockingCall.map(({ note }) => note),
+      subject,
+      calls,
+    )
+  const apart = rest.filter((part) => !inLockingCall.includes(part))
+  // The goroutine that waits for a mutex is seldom the one with the bug.
+  const holders = lockedBy?.isLeftLocked ? [lock, ...apart] : [...apart.filter(({ isIdle }) => !isIdle), lock]
+  const excerpts = dropRepeats(
+    [...(isLock ? holders : []), first, ...apart].flatMap((part) => part?.excerpt ?? []),
+  )
+  const events = [lock, ...rest, first].flatMap((part) => part?.event ?? [])
+  const blamed = lead && first?.event
+  if (blamed) blamed.kind = 'missing'
+  return { events, blamed, excerpts, cause: cause && { ...cause, observed: blamed?.text ?? '' } }
+}
+
+const mutexCause = {
+  kind: 'mutex',
+  title: 'Blocked on a mutex',
+  fix: 'Unlock it on every path, never lock it twice, and release it before you wait for a reply or a channel.',
+} as const
+
+const handlerCause = {
+  kind: 'handler',
+  title: 'Blocked handler',
+  fix: 'Make sure that something ends that wait, or reply first and wait in another goroutine.',
+} as const
+
+const identify = ({ node, waitsFor, handles, frames }: WaitingGoroutine) =>
+  JSON.stringify([node, waitsFor, handles, frames[0]])
+
+/** The type of the request, our read or the `init` that got no reply, if that's the failure. */
+function findUnansweredType(
+  { reason }: CheckResult,
+  { steps }: Subject,
+  { run }: CallIndex,
+): string | undefined {
+  const { end, events } = run.trace
+  if (end.kind === 'threw' && end.while === failedInit) return 'init'
+  const cited = steps.flatMap(({ eventId = -1 }) => events[eventId] ?? [])
+  if (cited.some((event) => event.kind === 'unreadable' && event.reason === 'no-reply'))
+    return run.plan.observe?.request.type
+  const request = cited.find((event) => event.kind === 'send' && isClient(event.src))
+  return reason === 'no-reply' && request?.kind === 'send' ? request.body.type : undefined
+}
+
+function isStalled({ node, frames }: WaitingGoroutine, at: number, calls: CallIndex): boolean {
+  const [code = []] = calls.source.listFunctions({ activity: '', lines: frames.slice(0, 1) })
+  return !calls
+    .callsOf(node)
+    .some(
+      (call) =>
+        call.at > at - stalledAfterMs &&
+        calls.source.listInOrder(call.lines).some((line) => code.includes(line)),
+    )
+}
+
+function locate({ file, line }: CodeLine, { recording }: CallIndex): string {
+  return formatLocation({
+    file: path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/'),
+    line,
+  })
+}
+
+function describeGroup(group: Group, at: number, subject: Subject, calls: CallIndex) {
+  const [first] = group
+  const { node, waitsFor, handles, frames } = first
+  const line = frames[0] as CodeLine
+  const name = handles === undefined ? 'goroutine' : `${escapeText(handles)} handler`
+  const one = handles === undefined ? `A goroutine of ${node}` : `${node}'s ${name}`
+  const title = `${group.length === 1 ? `${one} is` : `${group.length} of ${node}'s ${name}s are`} ${waits[waitsFor]}`
+  // Each frame is at a statement that has started, and not ended.
+  const lines = frames.toReversed().map((frame) => ({ ...frame, count: 1 }))
+  const call = { node, at, activity: '', lines, sends: [], changes: [], caught: [] }
+  const note: LineNote = { line, text: waits[waitsFor], kind: 'effect' }
+  const excerpt = buildNotedExcerpt(call, [note], subject, calls)
+  const text = `${title} at ${locate(line, calls)}.`
+  const event: ExplainedEvent = {
+    at,
+    node,
+    kind: 'note',
+    text,
+    changes: [],
+    priority: mayBeIdle(first) ? 2 : 0,
+  }
+  return { event, excerpt: excerpt && { ...excerpt, title }, note, isIdle: mayBeIdle(first) }
+}
+
+function describeLock(
+  { call, line, isLeftLocked }: NonNullable<WaitingGoroutine['lockedBy']>,
+  waitNotes: LineNote[],
+  subject: Subject,
+  calls: CallIndex,
+) {
+  const { node, at } = call
+  const note = isLeftLocked ? 'locked, with no Unlock since' : 'locked here'
+  const excerpt = buildNotedExcerpt(
+    call,
+    [{ line, text: note, kind: 'effect' }, ...waitNotes],
+    subject,
+    calls,
+  )
+  const text = `${describeCall(call, calls)}, and locks a mutex at ${locate(line, calls)}.`
+  const event: ExplainedEvent = { at, node, kind: 'note', text, changes: [], priority: 0 }
+  return { event, excerpt }
+}
+
+/** Leaves out a function that an earlier excerpt has with all of the same marks and notes. */
+function dropRepeats(excerpts: CallExcerpt[]): CallExcerpt[] {
+  const seen = new Set<string>()
+  return excerpts.flatMap((excerpt) => {
+    const functions = excerpt.functions.filter((code) => {
+      const notes = code.lines.flatMap(({ line, notes }) =>
+        notes.map((note) => `${code.file}:${line} ${note}`),
+      )
+      const facts = [`${code.file}+${code.lines[0]?.line}`, ...listMarks(code), ...notes]
+      const isNew = facts.some((fact) => !seen.has(fact))
+      for (const fact of facts) seen.add(fact)
+      return isNew
+    })
+    return functions.length > 0 ? { ...excerpt, functions } : []
+  })
+}
