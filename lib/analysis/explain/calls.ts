@@ -4,6 +4,7 @@ import type { Run } from '../../rules/checks/run.ts'
 import type { CodeLine, RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { type EventOf, startupLabel, type TraceEvent, timerLabel } from '../../simulator/trace/event.ts'
+import { listGoAssignments } from './go-assignments.ts'
 import { SourceIndex } from './source-index.ts'
 import { type RecordedEdit, replayVariables, type VariableState } from './variable-edits.ts'
 
@@ -125,7 +126,9 @@ export class CallIndex {
     for (let index = calls.indexOf(reader) - 1; index >= 0; index--) {
       const call = calls[index] as RecordedCall
       if (call.activity === startupLabel) break
-      for (const edit of this.editsOf(call)) {
+      for (const edit of this.recording.goroutines
+        ? listGoAssignments(call, this.source)
+        : this.editsOf(call)) {
         // A method reaches an instance's fields through `this`, without naming the variable.
         const name = edit.path.slice(0, 2).findLast((part) => names.has(part))
         const place = `${name} ${edit.line?.line}`

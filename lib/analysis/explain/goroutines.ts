@@ -31,6 +31,7 @@ type Group = [WaitingGoroutine, ...WaitingGoroutine[]]
 /** From the most likely to be a bug. An idle worker waits in the last three ways. */
 const waits: Record<WaitingGoroutine['waitsFor'], string> = {
   mutex: 'waiting for a mutex',
+  'nil-channel': 'waiting forever on a nil channel',
   reply: 'waiting for a reply',
   send: 'waiting to send on a channel',
   'wait-group': 'waiting for a WaitGroup',
@@ -52,19 +53,26 @@ export function findStuckGoroutines(
   subject: Subject,
   calls: CallIndex,
 ): StuckGoroutines | undefined {
-  const { at = -Infinity, waiting = [] } = calls.recording.goroutines ?? {}
-  if (at < subject.endsAt - 0.001) return undefined
+  const { goroutines, until } = calls.recording
+  if (goroutines === undefined || (until ?? Infinity) <= subject.endsAt) return undefined
+  const waiting = goroutines.waiting.filter((goroutine) => !isSupervisor(goroutine, calls))
+  // A run that has nothing left to do ends before its deadline.
+  const at = until === undefined ? Math.max(goroutines.at, subject.endsAt) : subject.endsAt
   const request = findUnansweredType(check, subject, calls)
-  if (request === undefined && subject.cause?.kind !== 'missing') return undefined
-  const node = subject.cause?.node ?? subject.nodes[0]
+  const omission = [subject.cause, ...subject.steps].find((step) => step?.kind === 'missing')
+  if (request === undefined && omission === undefined) return undefined
+  const node = omission?.node ?? subject.nodes[0]
   const rank = ([{ waitsFor }]: Group) => Object.keys(waits).indexOf(waitsFor)
   const groups = [...groupBy(waiting, identify).values()].sort((a, b) => rank(a) - rank(b))
   const own = groups.filter(([first]) => first.node === node)
   const stalled = own.filter(([first]) => first.waitsFor === 'mutex' || isStalled(first, at, calls))
   const handler = own.find(([{ handles }]) => request !== undefined && handles === request)
-  const blocked = (request === undefined ? stalled : own).filter(([first]) => !mayBeIdle(first))
-  // Without the library, a node has no handlers that we can name.
-  const lead = handler ?? blocked.find(([{ handles }]) => request === undefined || handles === undefined)
+  // A request may have been left to a goroutine that we can't name. But gossip often waits for replies, and briefly.
+  const mayHaveRequest = (group: Group) =>
+    group[0].handles === undefined &&
+    (stalled.includes(group) || ['nil-channel', 'send'].includes(group[0].waitsFor))
+  const blocked = request === undefined ? stalled : own.filter(mayHaveRequest)
+  const lead = handler ?? blocked.find(([first]) => !mayBeIdle(first))
   const isLock = lead?.[0].waitsFor === 'mutex'
   // A node that waits for a peer may be waiting for that peer's mutex.
   const peers = own.some(([{ waitsFor }]) => waitsFor === 'reply')
@@ -103,7 +111,7 @@ function describeStuck(
   const described = shown.map((group) => describeGroup(group, at, subject, calls))
   const [first, ...rest] = described
   // A goroutine that began to wait in the call that locked the mutex is shown in that call.
-  const inLockingCall = rest.filter(({ note }) =>
+  const inLockingCall = described.filter(({ note }) =>
     lockedBy?.call.lines.some(({ file, line }) => file === note.line.file && line === note.line.line),
   )
   const lock =
@@ -118,7 +126,9 @@ function describeStuck(
   // The goroutine that waits for a mutex is seldom the one with the bug.
   const holders = lockedBy?.isLeftLocked ? [lock, ...apart] : [...apart.filter(({ isIdle }) => !isIdle), lock]
   const excerpts = dropRepeats(
-    [...(isLock ? holders : []), first, ...apart].flatMap((part) => part?.excerpt ?? []),
+    [...(isLock ? holders : []), ...described.filter((part) => !inLockingCall.includes(part))].flatMap(
+      (part) => part?.excerpt ?? [],
+    ),
   )
   const events = [lock, ...rest, first].flatMap((part) => part?.event ?? [])
   const blamed = lead && first?.event
@@ -154,6 +164,17 @@ function findUnansweredType(
     return run.plan.observe?.request.type
   const request = cited.find((event) => event.kind === 'send' && isClient(event.src))
   return reason === 'no-reply' && request?.kind === 'send' ? request.body.type : undefined
+}
+
+/** Whether a goroutine has waited for its workers ever since the node was set up. */
+function isSupervisor({ node, waitsFor, handles, frames }: WaitingGoroutine, calls: CallIndex): boolean {
+  if (waitsFor !== 'wait-group' || handles !== undefined) return false
+  const [line] = calls.source.listInOrder(frames)
+  return calls
+    .callsOf(node)
+    .every(
+      (call) => calls.isSetup(call) || !calls.source.listInOrder(call.lines).some((other) => other === line),
+    )
 }
 
 function isStalled({ node, frames }: WaitingGoroutine, at: number, calls: CallIndex): boolean {

@@ -3,6 +3,7 @@ import { isClient, isHeader } from '../../simulator/protocol/message.ts'
 import { startupLabel, type TraceEvent } from '../../simulator/trace/event.ts'
 import type { SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { CallIndex } from './calls.ts'
+import { listGoAssignments } from './go-assignments.ts'
 import { editsOtherLink, findDiscardedReply, removesSubject, type Subject } from './subject.ts'
 import { findThrowSite } from './throw-site.ts'
 
@@ -104,7 +105,11 @@ function findSetup(call: RecordedCall, writers: RecordedCall[], calls: CallIndex
     .callsOf(call.node)
     .findLast(({ activity, at }) => activity === startupLabel && at <= call.at)
   const thrown = findThrowSite(calls)
-  const reportsState = isRead(call, calls) || (thrown?.call === call && thrown.isAtRegistration)
+  // A Go node gets its ID and its peers in `init`, which is part of its startup.
+  const reportsState =
+    calls.recording.goroutines !== undefined ||
+    isRead(call, calls) ||
+    (thrown?.call === call && thrown.isAtRegistration)
   return startup && reportsState && readsStateOf(call, startup, calls) ? startup : undefined
 }
 
@@ -129,5 +134,10 @@ function isRead(call: RecordedCall, calls: CallIndex): boolean {
 
 function readsStateOf(call: RecordedCall, startup: RecordedCall, calls: CallIndex): boolean {
   const { variables } = calls.stateOf(startup)
-  return [...calls.source.listNames(call.lines)].some((name) => variables.parts.has(name))
+  const assigned = calls.recording.goroutines
+    ? listGoAssignments(startup, calls.source).flatMap(({ path }) => path)
+    : []
+  return [...calls.source.listNames(call.lines)].some(
+    (name) => variables.parts.has(name) || assigned.includes(name),
+  )
 }

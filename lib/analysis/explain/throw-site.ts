@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
-import { goPanic, isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
-import { startupLabel, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import { failedInit, isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
+import { type AbnormalExit, startupLabel, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import type { IndexedLine } from './source-index.ts'
 
@@ -17,23 +17,17 @@ type ThrowSite = {
 export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
   const { run, source, recording } = calls
   const { end } = run.trace
-  if (end.kind !== 'threw' || end.location === undefined || recording.until !== undefined) return undefined
+  if (end.kind !== 'threw' || recording.until !== undefined) return undefined
+  if (recording.goroutines) return findGoExitSite(end, calls)
+  if (end.location === undefined) return undefined
   // A bad line on stdout ends a run in the same way, but the program didn't throw.
-  if (isProtocolViolation(end.while) && end.while !== goPanic) return undefined
+  if (isProtocolViolation(end.while)) return undefined
   const { location } = end
   const isErrorLine = ({ file, line }: IndexedLine) =>
-    line === location.line &&
-    (end.while === goPanic
-      ? file === path.resolve(recording.file, '..', location.file)
-      : path.basename(file) === location.file)
+    line === location.line && path.basename(file) === location.file
   const isRejection = end.while === unhandledRejectionLabel
   const last = isRejection ? recording.calls[recording.rejectingCall ?? -1] : calls.callsOf(end.node).at(-1)
   if (last === undefined || (!isRejection && last.at !== end.at)) return undefined
-  // A goroutine's statement may have started in any earlier call.
-  if (end.while === goPanic) {
-    const line = source.lines.find(isErrorLine)
-    return line && { call: last, line, isAtRegistration: false }
-  }
   const isAtRegistration = calls
     .callsOf(last.node)
     .some(({ activity, lines }) => activity === startupLabel && source.listInOrder(lines).some(isErrorLine))
@@ -43,6 +37,20 @@ export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
     if (call && line) return { call, line, isAtRegistration }
   }
   return findFinalThrow(last, calls) ?? (isAtRegistration ? { call: last, isAtRegistration } : undefined)
+}
+
+/** A panic has a line, whose statement may have started in an earlier call. Any other exit has only the node's last call. */
+function findGoExitSite(end: AbnormalExit, calls: CallIndex): ThrowSite | undefined {
+  const { source, recording } = calls
+  const call = calls.callsOf(end.node).at(-1)
+  if (call?.at !== end.at || end.while === failedInit) return undefined
+  const line =
+    end.location &&
+    source.get({ file: path.resolve(recording.file, '..', end.location.file), line: end.location.line })
+  if (line) return { call, line, isAtRegistration: false }
+  // If `Run` returns an error, the `log.Fatal` in main isn't the bug.
+  const ranOtherCode = source.listFunctions(call).some(([head]) => !head?.code.startsWith('func main('))
+  return ranOtherCode ? { call, isAtRegistration: false } : undefined
 }
 
 /** A thrown string has no stack, so the run knows only its handler. The recording shows the `throw` that ended the call. */

@@ -21,7 +21,7 @@ function parseExit({ code, tail }: GoExit): { detail: string; stack: string } {
   const [log, stack] = stackStart === -1 ? [tail, ''] : [tail.slice(0, stackStart), tail.slice(stackStart)]
   const [, kind, reason] = /^(panic|fatal error): (.*)/m.exec(log) ?? []
   if (reason !== undefined)
-    return { detail: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason}`, stack }
+    return { detail: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason.replace(/!$/, '')}`, stack }
   // `os.Exit` prints no stack trace, so any in the log is about something else.
   const last = tail.split('\n').findLast((line) => line.trim() !== '' && !libraryWarning.test(line))
   const summary = `exited with code ${code}`

@@ -97,7 +97,16 @@ export type SourceOutline = {
 /** A goroutine that was blocked inside the learner's code when the recording ended. */
 export type WaitingGoroutine = {
   node: string
-  waitsFor: 'mutex' | 'reply' | 'send' | 'receive' | 'select' | 'wait-group' | 'condition' | 'sleep'
+  waitsFor:
+    | 'mutex'
+    | 'nil-channel'
+    | 'reply'
+    | 'send'
+    | 'receive'
+    | 'select'
+    | 'wait-group'
+    | 'condition'
+    | 'sleep'
   /** Its frames in the learner's code, innermost first. */
   frames: CodeLine[]
   /** The type of the message that it's handling, if it's one of the Maelstrom library's handlers and we know that. */

@@ -14,6 +14,7 @@ type Recording = Pick<RecordedCode, 'calls' | 'outlines'> & {
 const waits: [RegExp, WaitingGoroutine['waitsFor']][] = [
   [/^.*\[sync\.(RW)?Mutex\.R?Lock/, 'mutex'],
   [/^.*\[select.*\n.*\/maelstrom\/demo\/go\.\(\*Node\)\.SyncRPC\(/, 'reply'],
+  [/^.*\[chan \w+ \(nil chan\)/, 'nil-channel'],
   [/^.*\[chan send/, 'send'],
   [/^.*\[chan receive/, 'receive'],
   [/^.*\[select/, 'select'],
