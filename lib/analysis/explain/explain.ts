@@ -19,7 +19,7 @@ import { buildExcerpts } from './excerpt.ts'
 import { findStuckGoroutines, type StuckGoroutines } from './goroutines.ts'
 import { findLastNews, listPeerChanges } from './peer-change.ts'
 import { buildPicture } from './pictures.ts'
-import { findRemoval, listExchangeCalls, pairCall } from './related-call.ts'
+import { findRemoval, listExchangeCalls, listSuspectReads, pairCall } from './related-call.ts'
 import { selectCalls } from './select-calls.ts'
 import { findMessageSlip } from './stray-messages.ts'
 import { editsPeer, editsSubject, findSubject, removesSubject, type Subject } from './subject.ts'
@@ -160,6 +160,7 @@ function addCode(
       own && isFirst && !event.comparison ? listVariableChanges(own, failing, subject, calls) : []
     const paired = shown ? pairCall(shown, cited, subject, calls) : []
     if (shown === failing) paired.splice(1, 0, ...peerChanges.slice(-1))
+    if (shown && shown === failing) paired.push(...listSuspectReads(shown, subject, calls))
     const others = shown && shown === failing ? listExchangeCalls(shown, subject, calls) : undefined
     const excerpts = buildExcerpts(paired, failing, subject, calls, others)
     return { ...entry, event: { ...event, changes, calls: excerpts.length > 0 ? excerpts : undefined } }

@@ -6,9 +6,9 @@ import { groupBy } from '../../common/collections.ts'
 import { escapeText } from '../../common/escape.ts'
 import type { CallExcerpt, ExplainedEvent } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
-import type { CodeLine, WaitingGoroutine } from '../../runtime/program/code-recording.ts'
+import type { CodeLine, HandledMessage, WaitingGoroutine } from '../../runtime/program/code-recording.ts'
 import { formatLocation } from '../../runtime/program/source-location.ts'
-import { isClient } from '../../simulator/protocol/message.ts'
+import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { failedInit } from '../../simulator/protocol/parse-line.ts'
 import type { CallIndex } from './calls.ts'
 import { buildNotedExcerpt, listMarks } from './excerpt.ts'
@@ -58,21 +58,23 @@ export function findStuckGoroutines(
   const waiting = goroutines.waiting.filter((goroutine) => !isSupervisor(goroutine, calls))
   // A run that has nothing left to do ends before its deadline.
   const at = until === undefined ? Math.max(goroutines.at, subject.endsAt) : subject.endsAt
-  const request = findUnansweredType(check, subject, calls)
+  const isUnanswered = matchUnanswered(check, subject, calls)
   const omission = [subject.cause, ...subject.steps].find((step) => step?.kind === 'missing')
-  if (request === undefined && omission === undefined) return undefined
+  if (isUnanswered === undefined && omission === undefined) return undefined
   const node = omission?.node ?? subject.nodes[0]
   const rank = ([{ waitsFor }]: Group) => Object.keys(waits).indexOf(waitsFor)
   const groups = [...groupBy(waiting, identify).values()].sort((a, b) => rank(a) - rank(b))
   const own = groups.filter(([first]) => first.node === node)
   const stalled = own.filter(([first]) => first.waitsFor === 'mutex' || isStalled(first, at, calls))
-  const handler = own.find(([{ handles }]) => request !== undefined && handles === request)
-  // A request may have been left to a goroutine that we can't name. But gossip often waits for replies, and briefly.
-  const mayHaveRequest = (group: Group) =>
-    group[0].handles === undefined &&
-    (stalled.includes(group) || ['nil-channel', 'send'].includes(group[0].waitsFor))
-  const blocked = request === undefined ? stalled : own.filter(mayHaveRequest)
-  const lead = handler ?? blocked.find(([first]) => !mayBeIdle(first))
+  const handler = own.find((group) => group.some(({ handles }) => handles && isUnanswered?.(handles)))
+  // A generator waits to send, and a supervisor waits for its workers, so those waits prove nothing by themselves.
+  const isStuck = (group: Group) => {
+    const [first] = group
+    if (isUnanswered && first.mayHoldRequest) return !mayBeIdle(first)
+    if (isUnanswered) return first.handles === undefined && ['mutex', 'nil-channel'].includes(first.waitsFor)
+    return stalled.includes(group) && ['mutex', 'nil-channel', 'reply'].includes(first.waitsFor)
+  }
+  const lead = handler ?? own.find(isStuck)
   const isLock = lead?.[0].waitsFor === 'mutex'
   // A node that waits for a peer may be waiting for that peer's mutex.
   const peers = own.some(([{ waitsFor }]) => waitsFor === 'reply')
@@ -80,16 +82,22 @@ export function findStuckGoroutines(
     : []
   const isWorthShowing = ([first]: Group) =>
     first.waitsFor !== 'mutex' && (first.waitsFor !== 'sleep' || first.handles !== undefined)
-  const others = (lead && request !== undefined ? own : stalled).filter(isWorthShowing)
+  const others = (lead && isUnanswered ? own : stalled).filter(isWorthShowing)
   const lockedBy = lead?.[0].lockedBy
-  // A mutex that was left locked needs no other suspect.
-  const suspects = lockedBy?.isLeftLocked ? others.filter(([first]) => !mayBeIdle(first)) : others
+  const busy = others.filter(([first]) => !mayBeIdle(first))
+  const suspects = lockedBy?.isLeftLocked || (isLock && busy.length > 0) ? busy : others
   const shown = [...new Set([...(lead ? [lead] : []), ...suspects, ...(isLock ? [] : peers)])].slice(
     0,
     lead ? maxGroups : 1,
   )
   if (shown.length === 0) return undefined
-  const cause = lead && (isLock ? mutexCause : lead === handler ? handlerCause : undefined)
+  const cause =
+    lead &&
+    (isLock
+      ? mutexCause
+      : lead === handler || (isUnanswered && lead[0].mayHoldRequest)
+        ? handlerCause
+        : undefined)
   return describeStuck({ shown, lead, cause, at }, subject, calls)
 }
 
@@ -149,21 +157,28 @@ const handlerCause = {
 } as const
 
 const identify = ({ node, waitsFor, handles, frames }: WaitingGoroutine) =>
-  JSON.stringify([node, waitsFor, handles, frames[0]])
+  JSON.stringify([node, waitsFor, handles?.type, frames[0]])
 
-/** The type of the request, our read or the `init` that got no reply, if that's the failure. */
-function findUnansweredType(
+/** If the failure is a request, a read of ours or an `init` that got no reply, returns a test for that message. */
+function matchUnanswered(
   { reason }: CheckResult,
   { steps }: Subject,
   { run }: CallIndex,
-): string | undefined {
+): ((message: HandledMessage) => boolean) | undefined {
   const { end, events } = run.trace
-  if (end.kind === 'threw' && end.while === failedInit) return 'init'
-  const cited = steps.flatMap(({ eventId = -1 }) => events[eventId] ?? [])
+  const matchOurs =
+    (ours: string | undefined) =>
+    ({ src, type }: HandledMessage) =>
+      src === harnessClientId && type === ours
+  if (end.kind === 'threw' && end.while === failedInit) return matchOurs('init')
+  const cited = steps.flatMap(({ eventId = -1, isContext }) => (!isContext && events[eventId]) || [])
   if (cited.some((event) => event.kind === 'unreadable' && event.reason === 'no-reply'))
-    return run.plan.observe?.request.type
-  const request = cited.find((event) => event.kind === 'send' && isClient(event.src))
-  return reason === 'no-reply' && request?.kind === 'send' ? request.body.type : undefined
+    return matchOurs(run.plan.observe?.request.type)
+  const request = cited.find(
+    (event) => event.kind === 'send' && isClient(event.src) && !run.messageAt(event.id)?.reply,
+  )
+  if (reason !== 'no-reply' || request?.kind !== 'send') return undefined
+  return ({ src, msgId }) => src === request.src && msgId === request.body.msg_id
 }
 
 /** Whether a goroutine has waited for its workers ever since the node was set up. */
@@ -199,7 +214,7 @@ function describeGroup(group: Group, at: number, subject: Subject, calls: CallIn
   const [first] = group
   const { node, waitsFor, handles, frames } = first
   const line = frames[0] as CodeLine
-  const name = handles === undefined ? 'goroutine' : `${escapeText(handles)} handler`
+  const name = handles === undefined ? 'goroutine' : `${escapeText(handles.type)} handler`
   const one = handles === undefined ? `A goroutine of ${node}` : `${node}'s ${name}`
   const title = `${group.length === 1 ? `${one} is` : `${group.length} of ${node}'s ${name}s are`} ${waits[waitsFor]}`
   // Each frame is at a statement that has started, and not ended.
@@ -220,16 +235,15 @@ function describeGroup(group: Group, at: number, subject: Subject, calls: CallIn
 }
 
 function describeLock(
-  { call, line, isLeftLocked }: NonNullable<WaitingGoroutine['lockedBy']>,
+  { call, line }: NonNullable<WaitingGoroutine['lockedBy']>,
   waitNotes: LineNote[],
   subject: Subject,
   calls: CallIndex,
 ) {
   const { node, at } = call
-  const note = isLeftLocked ? 'locked, with no Unlock since' : 'locked here'
   const excerpt = buildNotedExcerpt(
     call,
-    [{ line, text: note, kind: 'effect' }, ...waitNotes],
+    [{ line, text: 'locked here', kind: 'effect' }, ...waitNotes],
     subject,
     calls,
   )

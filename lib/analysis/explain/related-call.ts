@@ -50,6 +50,24 @@ export function listExchangeCalls(
   return [...toHandlers([...responses, ...requests]), ...(needsSenders ? toCalls(sends) : [])]
 }
 
+/**
+ * We see a Go node's state only through its read handler. If that state is wrong or unreadable right after a client's
+ * request, with no peer involved, the bug may be in either.
+ */
+export function listSuspectReads(
+  failing: RecordedCall,
+  { cause, endsAt }: Subject,
+  calls: CallIndex,
+): RecordedCall[] {
+  const blamed = calls.run.trace.events[cause?.eventId ?? -1]
+  const isLocal =
+    isClient(calls.messageOf(failing)?.src ?? '') &&
+    ['learn', 'forget', 'repeat'].includes(blamed?.kind ?? '')
+  if (!isLocal && blamed?.kind !== 'unreadable') return []
+  const reads = calls.recording.goroutines?.lastReads ?? []
+  return reads.filter(({ node, at }) => node === failing.node && at === failing.at && at === endsAt)
+}
+
 /** Whether only `related` has the learner's code. A function that both ran would lose the values of `call`. */
 function yieldsToLearner(call: RecordedCall, related: RecordedCall, { source }: CallIndex): boolean {
   const functions = source.listFunctions(call)

@@ -45,6 +45,8 @@ export async function compileWasm(
   const listing = await go(['list', '-deps', skipVcs, fields, ...targets], cwd, env)
   const packages: GoPackage[] = listing.split(/^(?=\{)/m).map((json) => JSON.parse(json))
   options.onPackages?.(packages)
+  // Go would write an archive instead of a program.
+  if (packages.at(-1)?.Name !== 'main') throw Object.assign(new Error(), { stderr: 'expected package main.' })
   const [patches, marked, sourceHash] = await Promise.all([
     patchStandardLibrary(settings),
     markPackages(listOwnFiles(packages, cwd), options),

@@ -34,8 +34,12 @@ export class LineReader {
     if (this.#line.length < this.#maxLength) this.#line += text.slice(start)
   }
 
+  get hasPartialLine(): boolean {
+    return this.#line !== '' || this.#undecoded.length > 0
+  }
+
   /** Ends a last line that has no newline. */
   flush(): void {
-    if (this.#line !== '' || this.#undecoded.length > 0) this.write(Uint8Array.of(0x0a))
+    if (this.hasPartialLine) this.write(Uint8Array.of(0x0a))
   }
 }

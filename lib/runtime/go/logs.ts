@@ -27,6 +27,9 @@ export class GoLogs {
   write(fd: number, bytes: Uint8Array): void {
     if (fd === nullFd) return
     this.#lastWritten = fd === 2 ? this.#stderr : this.#files
+    // The program's text without a newline would join the library's next line, and be hidden with it.
+    if (this.#lastWritten.hasPartialLine && /(Received|Sent) \{/.test(this.#context.decodeUtf8(bytes)))
+      this.#lastWritten.flush()
     this.#lastWritten.write(bytes)
   }
 

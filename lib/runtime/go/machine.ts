@@ -112,8 +112,8 @@ export class GoMachine {
     })
   }
 
-  writeStdin(text: string, type: string): void {
-    this.#host?.probe?.beginInput(this.#unread.length === 0 ? type : undefined)
+  writeStdin(text: string): void {
+    this.#host?.probe?.beginInput(this.#unread.length === 0 ? text : undefined)
     this.#unread = concatBytes(this.#unread, encoder.encode(text))
     this.#runUntilBlocked()
   }

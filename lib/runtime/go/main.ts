@@ -38,7 +38,7 @@ export function runGo(
       lastInput = line
       logs.library.expectInput()
       if (!isReading) timers.beginEvent()
-      machine.writeStdin(`${line}\n`, type)
+      machine.writeStdin(`${line}\n`)
     },
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
     describeSilence: () => (machine.isAwaitingInput ? '' : ". It isn't reading stdin"),

@@ -1,3 +1,4 @@
+import type { Message } from '../../simulator/protocol/message.ts'
 import { type GoEndHost, goSitesPerFile, type ProbeControl, type ProbeHost } from '../program/probe-api.ts'
 
 /** What a probe reads of its machine. */
@@ -13,8 +14,8 @@ export type GoProbe = {
   /** The frames of the next write to stdout, innermost first. */
   addCaller(file: string, line: number): void
   endWrite(): void
-  /** The next input has this type. It's undefined if the program hasn't read the one before. */
-  beginInput(type: string | undefined): void
+  /** The next line of input. It's undefined if the program hasn't read the one before. */
+  beginInput(line: string | undefined): void
   /** The program has read some input. Goroutines are numbered in the order that they start. */
   readInput(nextGoroutine: number): void
 }
@@ -26,8 +27,8 @@ export function createGoProbe(host: ProbeHost, files: string): ProbeControl<GoPr
   let before = new Uint32Array()
   let callCount = 0
   let sendSite = -1
-  let inputType: string | undefined
-  const inputs: { nextGoroutine: number; type: string | undefined }[] = []
+  let input: string | undefined
+  const inputs: { nextGoroutine: number; line: string | undefined }[] = []
   const reads = new Map<string, { callCount: number; lines: [number, number][] }>()
 
   /** Each word that has changed since the last time, with its count or, for an entry, its rank among the entries. */
@@ -61,11 +62,11 @@ export function createGoProbe(host: ProbeHost, files: string): ProbeControl<GoPr
       endWrite() {
         sendSite = -1
       },
-      beginInput(type) {
-        inputType = type
+      beginInput(line) {
+        input = line
       },
       readInput(nextGoroutine) {
-        inputs.push({ nextGoroutine, type: inputType })
+        inputs.push({ nextGoroutine, line: input })
       },
     },
     beginCall: takeRead,
@@ -85,8 +86,10 @@ export function createGoProbe(host: ProbeHost, files: string): ProbeControl<GoPr
       const stacks = machine?.listGoroutines() ?? ''
       end.onStacks(stacks)
       for (const [, id] of stacks.matchAll(/^goroutine (\d+)/gm)) {
-        const type = inputs.findLast(({ nextGoroutine }) => nextGoroutine <= Number(id))?.type
-        if (type !== undefined) end.onHandler(Number(id), type)
+        const line = inputs.findLast(({ nextGoroutine }) => nextGoroutine <= Number(id))?.line
+        if (line === undefined) continue
+        const { src, body } = JSON.parse(line) as Message
+        end.onHandler(Number(id), `${body.type}`, src, body.msg_id ?? -1)
       }
     },
   }

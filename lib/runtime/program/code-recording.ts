@@ -109,11 +109,16 @@ export type WaitingGoroutine = {
     | 'sleep'
   /** Its frames in the learner's code, innermost first. */
   frames: CodeLine[]
-  /** The type of the message that it's handling, if it's one of the Maelstrom library's handlers and we know that. */
-  handles: string | undefined
-  /** For a mutex, a call that locked one of that name: the one that never unlocked it, or else the last. It may be a read of ours. */
+  /** The message that it's handling, if it's one of the Maelstrom library's handlers and we know that. */
+  handles: HandledMessage | undefined
+  /** Set if it's a handler of an unknown message, or if no goroutine of its node is reading stdin. */
+  mayHoldRequest: boolean
+  /** For a mutex, the last call to lock one of that name. It may be a read of ours. `isLeftLocked` is a guess from the lines that ran. */
   lockedBy?: { call: RecordedCall; line: CodeLine; isLeftLocked: boolean } | undefined
 }
+
+/** `msgId` is -1 if the message has none. */
+export type HandledMessage = { type: string; src: string; msgId: number }
 
 /** What the learner's code did in one run. */
 export type RecordedCode = {
@@ -127,8 +132,8 @@ export type RecordedCode = {
   tagged?: { stubs: string[]; sources: { [file: string]: string[] } }
   /** In execution order. */
   calls: RecordedCall[]
-  /** Go only. Those of the nodes that were running at the time `at`, when the recording ended. */
-  goroutines?: { at: number; waiting: WaitingGoroutine[] }
+  /** Go only. Those of the nodes that were running when the recording ended, and the last of our reads of each node. */
+  goroutines?: { at: number; waiting: WaitingGoroutine[]; lastReads: RecordedCall[] }
   /** The index of the call that caused the run's unhandled rejection, if it has one. */
   rejectingCall?: number | undefined
   /** Set if the recording stopped early, at this simulated time in ms. */

@@ -1,5 +1,11 @@
 import type { Executable } from './bundle.ts'
-import type { DiscardedReply, RecordedCall, RecordedCode, TimerAction } from './code-recording.ts'
+import type {
+  DiscardedReply,
+  HandledMessage,
+  RecordedCall,
+  RecordedCode,
+  TimerAction,
+} from './code-recording.ts'
 
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
@@ -53,7 +59,7 @@ export type ProbeHost = {
 /** What a Go probe tells the host when a recording ends. See `GoEndState`. */
 export type GoEndHost = {
   onStacks(stacks: string): void
-  onHandler(goroutine: number, type: string): void
+  onHandler(goroutine: number, type: string, src: string, msgId: number): void
   onReadLine(callCount: number, site: number, count: number): void
 }
 
@@ -62,8 +68,8 @@ export type GoEndState = {
   node: string
   /** From `runtime.Stack`. */
   stacks: string
-  /** For each goroutine in it, the type of the last message that the node had read when it started. */
-  handlers: [goroutine: number, type: string][]
+  /** For each goroutine in it, the last message that the node had read when it started. */
+  handlers: [goroutine: number, request: HandledMessage][]
   /** The latest of the observer's reads to take each path, and how many calls the incarnation had made by then. */
   reads: [callCount: number, site: number, count: number][]
 }

@@ -23,26 +23,35 @@ const waits: [RegExp, WaitingGoroutine['waitsFor']][] = [
   [/^.*\[sleep/, 'sleep'],
 ]
 
+const readsStdin = /^syscall\./m
+
 /** One node's goroutines that are blocked in the learner's code. The one that reads stdin isn't among them. */
 export function listWaitingGoroutines(state: GoEndState, recording: Recording): WaitingGoroutine[] {
   const { node } = state
-  const types = new Map(state.handlers)
+  const messages = new Map(state.handlers)
+  const isReadingStdin = readsStdin.test(state.stacks)
   const holders = new Map<string, WaitingGoroutine['lockedBy']>()
   return state.stacks.split('\n\n').flatMap((stack) => {
     const [, waitsFor] = waits.find(([pattern]) => pattern.test(stack)) ?? []
     const frames = locateGoFrames(stack, recording.bundle).map(({ file, line }) => ({ file, line }))
     const [innermost] = frames
-    if (waitsFor === undefined || innermost === undefined || /^syscall\./m.test(stack)) return []
+    if (waitsFor === undefined || innermost === undefined || readsStdin.test(stack)) return []
     const isHandler = stack.includes('/maelstrom/demo/go.(*Node).handleMessage(')
-    const handles = isHandler ? types.get(Number(/\d+/.exec(stack))) : undefined
+    const handles = isHandler ? messages.get(Number(/\d+/.exec(stack))) : undefined
     const mutex = waitsFor === 'mutex' ? parseLocking(innermost, recording)?.mutex : undefined
     const lockedBy =
       mutex && holders.getOrInsertComputed(mutex, () => findLockingCall(mutex, state, recording))
-    return { node, waitsFor, frames, handles, ...(lockedBy && { lockedBy }) }
+    return {
+      node,
+      waitsFor,
+      frames,
+      handles,
+      mayHoldRequest: (isHandler && handles === undefined) || !isReadingStdin,
+      ...(lockedBy && { lockedBy }),
+    }
   })
 }
 
-/** A mutex is known by the last part of its name, since `s.mu` and `server.mu` are usually the same. */
 function parseLocking(
   { file, line }: CodeLine,
   { bundle }: Recording,
@@ -50,45 +59,61 @@ function parseLocking(
   const source = bundle.sources.find((other) => other.file === file)
   const lines = source && sourceLines.getOrInsertComputed(source, () => source.text.split('\n'))
   const [, mutex, method] =
-    /^\s*(?:defer (?:func\(\) \{ )?)?[\w.[\]]*?([\w[\]]+)\.R?(Lock|Unlock)\(\)/.exec(
-      lines?.[line - 1] ?? '',
-    ) ?? []
+    /^\s*(?:defer (?:func\(\) \{ )?)?([\w.[\]]+)\.R?(Lock|Unlock)\(\)/.exec(lines?.[line - 1] ?? '') ?? []
   return mutex === undefined ? undefined : { mutex, isLock: method === 'Lock' }
 }
 
 const sourceLines = new WeakMap<object, string[]>()
 
-/** Counts a `Lock` once the next statement has started, and a deferred `Unlock` at once. */
+/** `s.mu` and `server.mu` may be one mutex, or those of two structs. So another receiver counts only if it was left locked. */
 function findLockingCall(
   mutex: string,
   state: GoEndState,
   recording: Recording,
 ): WaitingGoroutine['lockedBy'] {
-  const findLockBefore = ({ file, line }: CodeLine): CodeLine | undefined => {
+  const calls = listCallsAndReads(state, recording)
+  const field = mutex.split('.').at(-1)
+  const exact = findLastLock((name) => name === mutex, calls, recording)
+  const similar = findLastLock((name) => name.split('.').at(-1) === field, calls, recording)
+  return [exact, similar].find((found) => found?.isLeftLocked) ?? exact ?? similar
+}
+
+/** Counts a `Lock` once the next statement has started, and a deferred `Unlock` at once. */
+function findLastLock(
+  isMutex: (name: string) => boolean,
+  calls: RecordedCall[],
+  recording: Recording,
+): WaitingGoroutine['lockedBy'] {
+  const does = (line: CodeLine, isLock: boolean) => {
+    const locking = parseLocking(line, recording)
+    return locking?.isLock === isLock && isMutex(locking.mutex)
+  }
+  const classify = ({ file, line }: CodeLine) => {
     const earlier = recording.outlines[file]?.statements.filter((other) => other.line < line) ?? []
     const previous = { file, line: Math.max(0, ...earlier.map((other) => other.line)) }
-    const locking = parseLocking(previous, recording)
-    return locking?.mutex === mutex && locking.isLock ? previous : undefined
+    return { lock: does(previous, true) ? previous : undefined, isUnlock: does({ file, line }, false) }
   }
-  const roles = new Map<string, { lock: CodeLine | undefined; isUnlock: boolean }>()
+  const roles = new Map<string, ReturnType<typeof classify>>()
   let held = 0
   let last: WaitingGoroutine['lockedBy']
   let unreleased: WaitingGoroutine['lockedBy']
-  for (const call of listCallsAndReads(state, recording)) {
-    const wasHeld = held > 0
+  for (const call of calls) {
+    let balance = 0
     for (const executed of call.lines) {
-      const { lock, isUnlock } = roles.getOrInsertComputed(`${executed.line} ${executed.file}`, () => {
-        const locking = parseLocking(executed, recording)
-        return { lock: findLockBefore(executed), isUnlock: locking?.mutex === mutex && !locking.isLock }
-      })
-      held += executed.count * (Number(lock !== undefined) - Number(isUnlock))
+      const { lock, isUnlock } = roles.getOrInsertComputed(`${executed.line} ${executed.file}`, () =>
+        classify(executed),
+      )
+      balance += executed.count * (Number(lock !== undefined) - Number(isUnlock))
       if (lock) last = { call, line: lock, isLeftLocked: false }
     }
-    held = Math.max(held, 0)
-    if (held === 0) unreleased = undefined
-    else if (!wasHeld) unreleased = last && { ...last, isLeftLocked: true }
+    held = Math.max(held + balance, 0)
+    if (balance > 0) unreleased = last && { ...last, isLeftLocked: true }
   }
-  return unreleased ?? last
+  return held > 0 ? unreleased : last
+}
+
+export function findLastRead(state: GoEndState, recording: Recording): RecordedCall | undefined {
+  return listCallsAndReads(state, recording).findLast(({ activity }) => activity === observerLabel)
 }
 
 /** The current incarnation's calls, with the observer's reads that were kept, in order. */

@@ -8,7 +8,7 @@ import {
   type ProbedCall,
   type RecordingOptions,
 } from '../program/probe-api.ts'
-import { listWaitingGoroutines } from './goroutines.ts'
+import { findLastRead, listWaitingGoroutines } from './goroutines.ts'
 import { createLocator, outlineGo } from './outline-go.ts'
 
 /** `owner` is the word of the entry of the innermost function around it. `laterLines` run whenever a statement starts. */
@@ -38,16 +38,16 @@ export function prepareGoRecording(
       const resolveCall = createCallResolver(marked)
       const calls = probed.map(resolveCall)
       const outlines = byFile(({ text, syntax }) => outlineGo(text, syntax))
-      const waiting = end.states.flatMap((state) =>
-        listWaitingGoroutines(state, { bundle, outlines, calls, resolveCall }),
-      )
+      const recording = { bundle, outlines, calls, resolveCall }
+      const waiting = end.states.flatMap((state) => listWaitingGoroutines(state, recording))
+      const lastReads = end.states.flatMap((state) => findLastRead(state, recording) ?? [])
       return {
         sources: byFile(({ text }) => text),
         outlines,
         // In Go, formatting doesn't change what code means, so it needs no tags.
         tagged: { stubs, sources: byFile(({ text }) => text.split('\n')) },
         calls,
-        goroutines: { at: end.at, waiting },
+        goroutines: { at: end.at, waiting, lastReads },
       }
     },
   }

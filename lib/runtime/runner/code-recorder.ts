@@ -185,8 +185,9 @@ export class CodeRecorder implements Recorder {
         onStacks(stacks) {
           if (typeof stacks === 'string') state.stacks = stacks
         },
-        onHandler(goroutine, type) {
-          if (areNumbers(goroutine) && typeof type === 'string') state.handlers.push([goroutine, type])
+        onHandler(goroutine, type, src, msgId) {
+          if (areNumbers(goroutine, msgId) && typeof type === 'string' && typeof src === 'string')
+            state.handlers.push([goroutine, { type, src, msgId }])
         },
         onReadLine(callCount, site, count) {
           if (areNumbers(callCount, site, count)) state.reads.push([callCount, site, count])
