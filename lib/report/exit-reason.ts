@@ -3,6 +3,7 @@ import { formatTimeClause } from '../common/format.ts'
 import { sanitizeLog } from '../common/sanitize.ts'
 import { formatLocation } from '../runtime/program/source-location.ts'
 import { explainUnsupportedEnd } from '../runtime/program/unsupported.ts'
+import { goStuckAfterMs } from '../runtime/sandbox/limits.ts'
 import { isProtocolViolation } from '../simulator/protocol/parse-line.ts'
 import {
   type AbnormalExit,
@@ -107,7 +108,7 @@ function explainGoLoop(functions: string[], file: string, activity: string): Fat
     isGoLoop: true,
     fatalError:
       `${file}: ${functions.join(', called from ') || 'a goroutine'}${functions.length > 1 ? ',' : ''} ` +
-      `ran for 2 seconds without blocking, ${activity}. Go would preempt it, but the simulator can't. ` +
+      `ran for ${goStuckAfterMs / 1000} seconds without blocking, ${activity}. Go would preempt it, but the simulator can't. ` +
       'If it waits for another goroutine, a message or the clock, the program may be correct, and `--real` can judge it. ' +
       'Otherwise, look for a loop whose condition never changes.',
   }

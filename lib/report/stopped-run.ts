@@ -12,8 +12,8 @@ import {
 import { describeTraffic, isHeavyTraffic } from '../rules/checks/network/heavy-traffic.ts'
 import type { Run } from '../rules/checks/run.ts'
 import { formatLocation } from '../runtime/program/source-location.ts'
-import { stuckAfterMs } from '../runtime/sandbox/limits.ts'
-import type { RunEnd } from '../simulator/trace/event.ts'
+import { getStuckAfterMs } from '../runtime/sandbox/limits.ts'
+import { isGoLoop, type RunEnd } from '../simulator/trace/event.ts'
 import { findGrowth, type Growth } from './growth.ts'
 
 /** For a run that is the reason for having no verdict. */
@@ -64,7 +64,8 @@ const describeRun = ({ plan }: Run) => `${plan.scenario} run (${pluralize(plan.n
 
 function formatLimit(end: RunEnd): string {
   if (end.kind === 'out-of-memory') return `${end.limitMb} MB of memory`
-  if (end.kind !== 'capped') return `${formatDuration(stuckAfterMs)} of CPU time in one handler`
+  if (end.kind !== 'capped')
+    return `${formatDuration(getStuckAfterMs(isGoLoop(end)))} of CPU time in one handler`
   const { cap, limit } = end
   switch (cap) {
     case 'messages':

@@ -8,6 +8,11 @@ export const maxResidentBytes = 900 * 2 ** 20
 /** CPU time in a single call after which the program counts as stuck. */
 export const stuckAfterMs = 2000
 
+/** Likewise for Go. Its markers keep small functions from being inlined, which can make a tight loop 8 times slower. */
+export const goStuckAfterMs = 10_000
+
+export const getStuckAfterMs = (isGo: boolean): number => (isGo ? goStuckAfterMs : stuckAfterMs)
+
 /** How often a watchdog checks a runner against these limits. */
 export const tickMs = 100
 

@@ -5,7 +5,7 @@ import { describeExit } from '../process/describe-exit.ts'
 import type { Bundle, Executable } from '../program/bundle.ts'
 import { buildTrace, type TracedRun, type WatchedRerun } from './build-trace.ts'
 import type { RunnerAnswer, RunnerCommand, WatchMode } from './ipc.ts'
-import { stuckAfterMs } from './limits.ts'
+import { getStuckAfterMs } from './limits.ts'
 import { OutputReader, type RunnerResult, type RunnerStatus, type RunSupervision } from './output-reader.ts'
 import { type RunnerExit, type RunnerProcess, wasKilled } from './runner-process.ts'
 import { Watchdog, type WatchdogOptions, type WatchdogPolicy } from './watchdog.ts'
@@ -33,6 +33,7 @@ export async function runWithRetry(
   request: RunRequest,
   createRunner: (watch: WatchMode) => RunnerProcess,
 ): Promise<TracedRun> {
+  const stuckAfterMs = getStuckAfterMs(bundle.kind === 'go')
   const rerun: WatchedRerun = async (watch, { code = bundle.code, maxBytes } = {}) => {
     const runner = createRunner(watch)
     const watched = { ...request, runner, watch, maxBytes, live: undefined, heartbeatTimeoutMs: stuckAfterMs }

@@ -7,7 +7,7 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle, Executable } from '../program/bundle.ts'
 import type { TracedRun } from './build-trace.ts'
 import type { ProgramSettings, WatchMode } from './ipc.ts'
-import { stuckAfterMs } from './limits.ts'
+import { getStuckAfterMs } from './limits.ts'
 import { createLiveRun, type LiveRun } from './live-run.ts'
 import type { RunnerResult } from './output-reader.ts'
 import { Reaper } from './reaper.ts'
@@ -126,7 +126,7 @@ export class Sandbox {
       isInstrumented: true,
       // A rerun that skips ahead can be as heavy as the run itself.
       ...(recordsFrom !== undefined && { recordsFrom, compressAfterBytes }),
-      heartbeatTimeoutMs: stuckAfterMs,
+      heartbeatTimeoutMs: getStuckAfterMs(program.kind === 'go'),
     })
     if (this.#closed) throw new Error(closedMessage)
     if (result.kind === 'ended' && result.isReusable) this.#idle.push(runner)

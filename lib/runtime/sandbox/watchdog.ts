@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { createCutoffEnd } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { WatchMode } from './ipc.ts'
-import { maxResidentBytes, memoryLimitBytes, stuckAfterMs, tickMs } from './limits.ts'
+import { getStuckAfterMs, maxResidentBytes, memoryLimitBytes, tickMs } from './limits.ts'
 import { cutOff, type OutputReader, type RunnerStatus } from './output-reader.ts'
 import type { ResourceUsage } from './resource-usage.ts'
 import type { RunnerProcess } from './runner-process.ts'
@@ -20,7 +20,7 @@ export type WatchdogPolicy = {
   isUnwanted?: (() => boolean) | undefined
   /**
    * Called with the run so far when a call exceeds `heartbeatTimeoutMs`. `diagnose`, the default, reports the runner as
-   * unresponsive. `wait` allows each call `stuckAfterMs` from then on, and `stop` ends the run where it is.
+   * unresponsive. `wait` allows each call `getStuckAfterMs` from then on, and `stop` ends the run where it is.
    */
   onSlowCall?: ((soFar: Trace) => 'diagnose' | 'wait' | 'stop') | undefined
 }
@@ -106,7 +106,8 @@ export class Watchdog {
   }
 
   #handleSlowCall(residentBytes: number): RunnerStatus | undefined {
-    const { onSlowCall, isInstrumented, isGo } = this.#options
+    const { onSlowCall, isInstrumented, isGo = false } = this.#options
+    const stuckAfterMs = getStuckAfterMs(isGo)
     const { plan, events } = this.#reader.output
     const end = createCutoffEnd('step-time', this.#timeoutMs, events.at(-1)?.at ?? 0)
     // A reused runner may still hold the garbage of earlier runs, and a recording isn't repeated in a fresh one.

@@ -58,6 +58,7 @@ describe.skipIf(!(await hasGoToolchain()))('a goroutine that busy-waits', () => 
     const { stdout, code } = await runWorkbench(command, { cwd })
     expect(code).toBe(3)
     expect(collapseWhitespace(stdout)).toMatch(/No verdict.* gate\.Gate\.Wait\b/)
+    expect(collapseWhitespace(stdout)).toContain('ran for 10 seconds without blocking')
     expect(collapseWhitespace(stdout)).toContain(size)
     expect(stdout).toContain(`npx workbench ${suggested}\n`)
   })
