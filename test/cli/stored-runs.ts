@@ -5,7 +5,7 @@ import { createDirWithWorkspace } from './workbench.ts'
 export const releases = ['3.2.2', '3.2.3']
 
 /**
- * Each release graded `programs/` and wrote `runs/`: a pass of 0.1, a failure of 1.5, and a failure of 1.1 with
+ * Each of `releases` graded `programs/` and wrote `runs/`: a pass of 0.1, a failure of 1.5, and a failure of 1.1 with
  * `--file other.ts`. `replay-<task>.txt` is its output for `replay <task> --diagram`.
  */
 export const storedPath = (release: string, ...parts: string[]) =>
