@@ -15,6 +15,7 @@ import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { listEventLines } from '../analysis/explain/shown-lines.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
+import { findCommentedLine } from '../support/go-module.ts'
 import { gradeUntilFailure } from '../support/grade-until-failure.ts'
 import { toLockstepGrading } from '../support/lockstep.ts'
 import { locateProgram, readProgram } from '../support/program-files.ts'
@@ -265,9 +266,14 @@ it.skipIf(!(await hasGoToolchain()))(
   'says that a Go node with a deadlocked retry queue stopped making progress',
   { timeout: 600_000 },
   async () => {
-    const cwd = createTempDir({ 'main.go': readProgram('1.5-queue-deadlock.go') })
+    const source = readProgram('1.5-queue-deadlock.go')
+    const cwd = createTempDir({ 'main.go': source })
     const { report } = await gradeAsJson(['1.5', '--file', 'main.go', '--seed', '1'], { cwd })
     expect(report.mistakes).toMatchObject([{ slug: 'stalled-sender' }])
+    const line = findCommentedLine(source, 'DEADLOCK')
+    expect(report.explanation?.events.map(({ text }) => text)).toContainEqual(
+      expect.stringContaining(`waiting to send on a channel at main.go:${line}.`),
+    )
   },
 )
 

@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest'
+import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
+import { addGoModule, findCommentedLine } from '../support/go-module.ts'
+import { readProgram } from '../support/program-files.ts'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createDirWithWorkspace } from './workbench.ts'
+
+const source = readProgram('go/1.1-blocked-goroutines.go')
+const locate = (comment: string) => `main.go:${findCommentedLine(source, comment)}.`
+const lockTopic = 'Locks and blocked goroutines'
+
+async function gradeWithBug(bug: string) {
+  const cwd = await createDirWithWorkspace(addGoModule({ 'main.go': source.replace('"none"', `"${bug}"`) }))
+  const { code, stdout } = await runWorkbench('grade 1.1 --file main.go --seed 1', {
+    cwd,
+    env: { COLUMNS: '120' },
+  })
+  expect(code).toBe(1)
+  const hint = await runWorkbench('hint 1.1', { cwd })
+  return { report: collapseWhitespace(stdout), hint: hint.stdout }
+}
+
+describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { timeout: 600_000 }, () => {
+  it.each([
+    ['forgotten-unlock', /waiting for a mutex at main\.go:\d+/, 'learn locks'],
+    ['lock-across-rpc', `waiting for a reply at ${locate('waits for a peer')}`, 'waits for a peer'],
+    ['read-leaks-lock', `waiting for a mutex at ${locate('read locks')}`, 'read locks'],
+    [
+      'blocked-init',
+      `init handler is waiting to receive from a channel at ${locate('init waits')}`,
+      'init waits',
+    ],
+    [
+      'channel-send',
+      `broadcast handler is waiting to send on a channel at ${locate('sends on a channel')}`,
+      'sends on a channel',
+    ],
+  ])('is shown where it waits, with a hint about locks: %s', async (bug, phrase, markedLine) => {
+    const { report, hint } = await gradeWithBug(bug)
+    expect(report).toMatch(phrase)
+    expect(report).toContain(` ${findCommentedLine(source, markedLine)}▌`)
+    expect(report).not.toMatch(/Missing reply|has a return/)
+    expect(hint).toContain(lockTopic)
+  })
+
+  it('has a missing reply if its handler returned', async () => {
+    const { report, hint } = await gradeWithBug('no-reply')
+    expect(report).toContain('Missing reply')
+    expect(report).not.toContain('waiting')
+    expect(hint).not.toContain(lockTopic)
+  })
+})

@@ -1,0 +1,85 @@
+// A flood with the bug that a test puts in `bug`. It finds a line by the comment at its end.
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"log"
+	"slices"
+	"sync"
+
+	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
+)
+
+const bug = "none"
+
+type body = map[string]any
+
+var (
+	n         = maelstrom.NewNode()
+	mu        sync.Mutex
+	values    = []int{}
+	neighbors []string
+	outbox    = make(chan int)
+)
+
+func learn(value int) (peers []string) {
+	mu.Lock() // learn locks
+	if slices.Contains(values, value) {
+		if bug != "forgotten-unlock" {
+			mu.Unlock()
+		}
+		return nil // returns early
+	}
+	values = append(values, value)
+	if bug == "lock-across-rpc" {
+		for _, peer := range neighbors {
+			n.SyncRPC(context.Background(), peer, body{"type": "broadcast", "message": value}) // waits for a peer
+		}
+	}
+	peers = neighbors
+	mu.Unlock()
+	return peers
+}
+
+func broadcast(msg maelstrom.Message) error {
+	var request struct{ Message int }
+	json.Unmarshal(msg.Body, &request)
+	for _, peer := range learn(request.Message) {
+		n.RPC(peer, body{"type": "broadcast", "message": request.Message}, func(maelstrom.Message) error { return nil })
+	}
+	if bug == "channel-send" {
+		outbox <- request.Message // sends on a channel
+	}
+	if bug == "no-reply" {
+		return nil
+	}
+	return n.Reply(msg, body{"type": "broadcast_ok"})
+}
+
+func read(msg maelstrom.Message) error {
+	mu.Lock() // read locks
+	reply := body{"type": "read_ok", "messages": slices.Clone(values)}
+	if bug != "read-leaks-lock" || len(values) == 0 {
+		mu.Unlock()
+	}
+	return n.Reply(msg, reply)
+}
+
+func main() {
+	n.Handle("init", func(maelstrom.Message) error {
+		if bug == "blocked-init" {
+			<-outbox // init waits
+		}
+		return nil
+	})
+	n.Handle("topology", func(msg maelstrom.Message) error {
+		var request struct{ Topology map[string][]string }
+		json.Unmarshal(msg.Body, &request)
+		neighbors = request.Topology[n.ID()]
+		return n.Reply(msg, body{"type": "topology_ok"})
+	})
+	n.Handle("broadcast", broadcast)
+	n.Handle("read", read)
+	log.Fatal(n.Run())
+}
