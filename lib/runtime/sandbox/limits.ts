@@ -6,7 +6,7 @@ export const memoryLimitBytes = memoryLimitMb * 2 ** 20
 export const maxResidentBytes = 900 * 2 ** 20
 
 /** CPU time in a single call after which the program counts as stuck. */
-export const stuckAfterMs = 2000
+const stuckAfterMs = 2000
 
 /** Likewise for Go. Its markers keep small functions from being inlined, which can make a tight loop 8 times slower. */
 export const goStuckAfterMs = 10_000
