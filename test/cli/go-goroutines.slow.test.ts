@@ -49,4 +49,23 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     expect(report).not.toContain('waiting')
     expect(hint).not.toContain(lockTopic)
   })
+
+  it("doesn't blame a handler that has replied, and is still waiting", async () => {
+    const { report } = await gradeWithBug('no-reply-to-repeat')
+    expect(report).toContain('Missing reply')
+    expect(report).not.toContain('Blocked handler')
+  })
+})
+
+describe.skipIf(!(await hasGoToolchain()))('a Go node that invents a value', { timeout: 600_000 }, () => {
+  it('shows its read handler, which may have done that', async () => {
+    const { report } = await gradeWithBug('read-invents-value')
+    expect(report).toContain(` ${findCommentedLine(source, 'invents a value')}▌`)
+  })
+
+  it('shows the timer that did that, although no read usually follows it', async () => {
+    const { report } = await gradeWithBug('timer-invents-value')
+    expect(report).toMatch(/A timer fired on n\d/)
+    expect(report).toContain(` ${findCommentedLine(source, 'sets a timer')}▌`)
+  })
 })

@@ -180,8 +180,12 @@ function addGoroutines(
   if (stuck === undefined) return coded
   const entries = [...coded.entries]
   const added = stuck.events.map((event): Entry => ({ event: { ...event, calls: stuck.excerpts } }))
-  for (const entry of added)
-    entries.splice(entries.findLastIndex(({ event }) => event.at <= entry.event.at) + 1, 0, entry)
+  for (const entry of added) {
+    const { at, eventId = Infinity } = entry.event
+    const isEarlier = ({ event }: Entry) =>
+      event.at < at || (event.at === at && (event.eventId ?? -1) <= eventId)
+    entries.splice(entries.findLastIndex(isEarlier) + 1, 0, entry)
+  }
   const blamed = added[stuck.events.indexOf(stuck.blamed as ExplainedEvent)]
   const opening = blamed ?? coded.opening
   const own = coded.opening?.event.calls ?? []

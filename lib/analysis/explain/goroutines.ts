@@ -216,7 +216,8 @@ function describeGroup(group: Group, at: number, subject: Subject, calls: CallIn
   const line = frames[0] as CodeLine
   const name = handles === undefined ? 'goroutine' : `${escapeText(handles.type)} handler`
   const one = handles === undefined ? `A goroutine of ${node}` : `${node}'s ${name}`
-  const title = `${group.length === 1 ? `${one} is` : `${group.length} of ${node}'s ${name}s are`} ${waits[waitsFor]}`
+  // Each of our reads starts a handler too, so a count of handlers wouldn't match the diagram.
+  const title = `${group.length === 1 || handles ? `${one} is` : `${group.length} of ${node}'s ${name}s are`} ${waits[waitsFor]}`
   // Each frame is at a statement that has started, and not ended.
   const lines = frames.toReversed().map((frame) => ({ ...frame, count: 1 }))
   const call = { node, at, activity: '', lines, sends: [], changes: [], caught: [] }
@@ -240,7 +241,7 @@ function describeLock(
   subject: Subject,
   calls: CallIndex,
 ) {
-  const { node, at } = call
+  const { node, at, eventId } = call
   const excerpt = buildNotedExcerpt(
     call,
     [{ line, text: 'locked here', kind: 'effect' }, ...waitNotes],
@@ -248,7 +249,7 @@ function describeLock(
     calls,
   )
   const text = `${describeCall(call, calls)}, and locks a mutex at ${locate(line, calls)}.`
-  const event: ExplainedEvent = { at, node, kind: 'note', text, changes: [], priority: 0 }
+  const event: ExplainedEvent = { at, node, eventId, kind: 'note', text, changes: [], priority: 0 }
   return { event, excerpt }
 }
 

@@ -23,6 +23,9 @@ const waits: [RegExp, WaitingGoroutine['waitsFor']][] = [
   [/^.*\[sleep/, 'sleep'],
 ]
 
+const findWait = (stack: string): WaitingGoroutine['waitsFor'] | undefined =>
+  waits.find(([pattern]) => pattern.test(stack))?.[1]
+
 const readsStdin = /^syscall\./m
 
 /** One node's goroutines that are blocked in the learner's code. The one that reads stdin isn't among them. */
@@ -32,7 +35,7 @@ export function listWaitingGoroutines(state: GoEndState, recording: Recording): 
   const isReadingStdin = readsStdin.test(state.stacks)
   const holders = new Map<string, WaitingGoroutine['lockedBy']>()
   return state.stacks.split('\n\n').flatMap((stack) => {
-    const [, waitsFor] = waits.find(([pattern]) => pattern.test(stack)) ?? []
+    const waitsFor = findWait(stack)
     const frames = locateGoFrames(stack, recording.bundle).map(({ file, line }) => ({ file, line }))
     const [innermost] = frames
     if (waitsFor === undefined || innermost === undefined || readsStdin.test(stack)) return []
@@ -71,7 +74,15 @@ function findLockingCall(
   state: GoEndState,
   recording: Recording,
 ): WaitingGoroutine['lockedBy'] {
-  const calls = listCallsAndReads(state, recording)
+  // A goroutine that waits for a Cond has released the mutex that it locked.
+  const condWaits = state.stacks
+    .split('\n\n')
+    .filter((stack) => findWait(stack) === 'condition')
+    .flatMap((stack) => locateGoFrames(stack, recording.bundle).slice(0, 1))
+  const calls = listCallsAndReads(state, recording).filter(
+    ({ lines }) =>
+      !lines.some(({ file, line }) => condWaits.some((wait) => wait.file === file && wait.line === line)),
+  )
   const field = mutex.split('.').at(-1)
   const exact = findLastLock((name) => name === mutex, calls, recording)
   const similar = findLastLock((name) => name.split('.').at(-1) === field, calls, recording)

@@ -7,6 +7,7 @@ import (
 	"log"
 	"slices"
 	"sync"
+	"time"
 
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
@@ -45,6 +46,9 @@ func learn(value int) (peers []string) {
 func broadcast(msg maelstrom.Message) error {
 	var request struct{ Message int }
 	json.Unmarshal(msg.Body, &request)
+	if bug == "no-reply-to-repeat" && slices.Contains(values, request.Message) {
+		return nil
+	}
 	for _, peer := range learn(request.Message) {
 		n.RPC(peer, body{"type": "broadcast", "message": request.Message}, func(maelstrom.Message) error { return nil })
 	}
@@ -54,12 +58,18 @@ func broadcast(msg maelstrom.Message) error {
 	if bug == "no-reply" {
 		return nil
 	}
+	if bug == "no-reply-to-repeat" {
+		defer func() { <-outbox }()
+	}
 	return n.Reply(msg, body{"type": "broadcast_ok"})
 }
 
 func read(msg maelstrom.Message) error {
 	mu.Lock() // read locks
 	reply := body{"type": "read_ok", "messages": slices.Clone(values)}
+	if bug == "read-invents-value" && len(values) > 0 {
+		reply["messages"] = append(slices.Clone(values), -7) // invents a value
+	}
 	if bug != "read-leaks-lock" || len(values) == 0 {
 		mu.Unlock()
 	}
@@ -70,6 +80,9 @@ func main() {
 	n.Handle("init", func(maelstrom.Message) error {
 		if bug == "blocked-init" {
 			<-outbox // init waits
+		}
+		if bug == "timer-invents-value" {
+			time.AfterFunc(50*time.Millisecond, func() { learn(-7) }) // sets a timer
 		}
 		return nil
 	})
