@@ -64,6 +64,13 @@ it('counts the lines that it leaves out of a very long function, and keeps the k
   ])
 })
 
+it("opens a blocked goroutine's code just above its key line, with as much of the rest as fits", () => {
+  const rows = renderCalls([long], plainStyle(40), { isBlocked: true })
+  expect(rows[findFirstVisibleRow(rows, 5)]?.text).toBe('  49▌ line49()')
+  expect(rows[findFirstVisibleRow(rows, 60)]?.text).toBe('  41▌ line41()')
+  expect(findFirstVisibleRow(rows, 100)).toBe(0)
+})
+
 it('opens at the top, unless that hides a line that threw', () => {
   expect(findFirstVisibleRow(renderCalls([long], plainStyle(40)), 5)).toBe(0)
   const longRows = renderCalls([{ ...long, hasThrown: true }], plainStyle(40))

@@ -8,13 +8,15 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { measureIndent, renderFoldedLine, renderSourceLine } from './code.ts'
 import { renderRule, toOneLine } from './row.ts'
 
-/** `title` is that of the row's call. `isError` marks the line at which the first call threw, with its notes. */
-export type CodeRow = { text: string; title: string; isError?: boolean | undefined }
+/** `title` is that of the row's call, and `file` that of its code. A view opens on the rows that have `isFocus`. */
+export type CodeRow = { text: string; title: string; file?: string; isFocus?: boolean | undefined }
 
 type CallsLayout = {
   /** Gives a row of their own only to the key line's notes. The others appear if they fit beside their lines. */
   isCompact?: boolean
   maxFunctionLines?: number
+  /** Focuses on the rest of the function from the key line, which is where a goroutine locked a mutex or waits. */
+  isBlocked?: boolean | undefined
 }
 
 /** The functions of each call, below its title. The first title is left to the caller. */
@@ -35,6 +37,7 @@ function renderFunctions(
   {
     isCompact,
     maxFunctionLines,
+    isBlocked,
     isFirst,
     namesFiles,
   }: CallsLayout & { isFirst: boolean; namesFiles: boolean },
@@ -48,20 +51,33 @@ function renderFunctions(
     const [head] = code.lines
     const hasGap = !isNewFile && Number(head?.line) - 1 !== previous?.lines.at(-1)?.line
     if (head && code.isFolded && !style.unfoldsCode) {
-      rows.push({ text: renderFoldedLine({ line: head.line, text: head.text, followsGap: hasGap }, style) })
+      const text = renderFoldedLine({ line: head.line, text: head.text, followsGap: hasGap }, style)
+      rows.push({ text, file: code.file })
       continue
     }
     const { lines, dedent } = layOutFunction(code, keyLine.line, maxFunctionLines)
+    const key = lines.find(({ line }) => isFirst && code.file === keyLine.file && line === keyLine.line)
+    const focus = listFocusLines(lines, key, { isBlocked, hasThrown })
     for (const line of lines) {
       if (line.omission) rows.push({ text: paint('quiet', `${symbols.gap}     ${line.omission}`) })
-      const isKey = isFirst && code.file === keyLine.file && line.line === keyLine.line
+      const isKey = line === key
       const followsGap = line === lines[0] && hasGap
       const overflow = isCompact && !isKey ? 'shorten' : 'next-row'
       for (const text of renderSourceLine({ ...line, followsGap }, style, { dedent, overflow }))
-        rows.push({ text, isError: isKey && hasThrown })
+        rows.push({ text, file: code.file, isFocus: focus.includes(line) })
     }
   }
   return rows
+}
+
+function listFocusLines<Line>(
+  lines: Line[],
+  key: Line | undefined,
+  { isBlocked, hasThrown }: Pick<CallsLayout, 'isBlocked'> & { hasThrown: boolean | undefined },
+): Line[] {
+  if (key === undefined) return []
+  if (isBlocked) return lines.slice(Math.max(0, lines.indexOf(key) - 1))
+  return hasThrown ? [key] : []
 }
 
 /** One screen lays a function out several times, and highlighting is the slow part. */
@@ -97,9 +113,9 @@ function dim(tokens: SyntaxToken[], skipped: ColumnRange): SyntaxToken[] {
   ]
 }
 
-/** A view opens at the top, unless it must scroll to show the line that threw. */
+/** A view opens at the top, unless it must scroll to show its focus, such as the line that threw. */
 export function findFirstVisibleRow(rows: CodeRow[], height: number): number {
-  const errorStart = rows.findIndex(({ isError }) => isError)
-  const errorEnd = rows.findLastIndex(({ isError }) => isError) + 1
-  return Math.max(0, Math.min(errorStart, errorEnd - height))
+  const start = rows.findIndex(({ isFocus }) => isFocus)
+  const end = rows.findLastIndex(({ isFocus }) => isFocus) + 1
+  return Math.max(0, Math.min(start, end - height))
 }

@@ -1,4 +1,5 @@
 import { sum } from '../../../common/collections.ts'
+import { isGoFile } from '../../../common/language.ts'
 import type { Explanation, NodeChange } from '../../../report/explanation.ts'
 import type { Diagnosis } from '../../../report/report.ts'
 import { describeUnusualData } from '../../../report/unusual-data.ts'
@@ -58,6 +59,7 @@ export function layOutExplanation(
   { selected = explanation.opensOn, height = Infinity, hasHeadline = true, isZoomed = false }: Layout,
 ): ScrollingExplanation {
   const { paint, symbols } = style
+  const { isBlocked } = explanation
   const isPrinted = height === Infinity
   const calls = explanation.events[selected]?.calls ?? []
   const hasCode = isPrinted ? calls.length > 0 : explanation.events.some((event) => event.calls)
@@ -69,18 +71,22 @@ export function layOutExplanation(
   const room = Math.max(0, height - eventPane.rows.length - 1 - cause.length)
   let code = renderCalls(calls, isZoomed ? { ...style, unfoldsCode: true } : style, {
     maxFunctionLines: isPrinted && !isZoomed ? maxPrintedFunctionLines : Infinity,
+    isBlocked,
   })
-  if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true })
+  if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true, isBlocked })
   const scrolls = code.length > room && room > 0
   const visibleRows = scrolls ? room - 1 : Math.min(room, code.length)
 
-  // A screen has the file's name elsewhere, and can open it.
-  const file = isPrinted ? toOneLine(calls[0]?.keyLine.file ?? '') : ''
-  const corner = eventPane.omitted
-    ? paint('accent', eventPane.omitted)
-    : file && paint('quiet', truncateStart(file, style.width >> 1, symbols.ellipsis))
+  function renderCorner(top: number): string {
+    if (eventPane.omitted) return paint('accent', eventPane.omitted)
+    // A screen names the program's file elsewhere, but a Go program often has several.
+    const { file: onTop = '' } = code[top] ?? {}
+    const file = isPrinted ? calls[0]?.keyLine.file : isGoFile(onTop) && onTop
+    return file ? paint('quiet', truncateStart(toOneLine(file), style.width >> 1, symbols.ellipsis)) : ''
+  }
 
   function draw(top: number): string[] {
+    const corner = renderCorner(top)
     // The second call's own title takes over once it has scrolled out of view.
     const title = code[Math.max(0, top - 1)]?.title ?? (hasCode ? 'No code for this event' : '')
     const lines = [...eventPane.rows]
