@@ -5,6 +5,7 @@ import {
   type CheckResult,
   type Diagnosis,
   failedChecks,
+  findLeadingCheck,
   listFailuresAndMissedStars,
   listHintedCauses,
 } from '../../../report/report.ts'
@@ -31,17 +32,17 @@ export function listFailingRuns(run: RunState): Failure[] {
   return [...featured, ...others]
 }
 
-/** Includes missed stars. The check on display comes first, after the unusual data that explains it. */
+/** Includes missed stars. The check on display comes first, after the unusual data or blocked goroutine that explains it. */
 export function listFailedChecks(run: RunState | undefined) {
   const shown = run?.viewer?.focus?.check
   const report = getReport(run)
   const failed = report ? listFailuresAndMissedStars(report) : []
-  const isDiagnosed = run && (!shown || getDiagnosis(run) || report?.explanation?.isBlocked)
-  const data = report && isDiagnosed ? listHintedCauses(report) : []
-  return addLikelyCause(
-    [...data, ...(shown ? [shown] : []), ...failed],
-    isDiagnosed ? report?.mistakes[0] : undefined,
-  )
+  const isDiagnosed = run && (!shown || getDiagnosis(run))
+  const mistakes = report && isDiagnosed ? report.mistakes : []
+  const isReported = !shown || (report && findLeadingCheck(report) === shown)
+  const explanation = isReported ? report?.explanation : run?.why?.explanation
+  const causes = listHintedCauses({ mistakes, ...(explanation && { explanation }) })
+  return addLikelyCause([...causes, ...(shown ? [shown] : []), ...failed], mistakes[0])
 }
 
 export function findRequired(checks: CheckResult[]): CheckResult | undefined {

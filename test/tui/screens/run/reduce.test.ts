@@ -2,6 +2,7 @@ import { assert, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/report/grade-event.ts'
 import { failedChecks } from '../../../../lib/report/report.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
+import { listFailedChecks } from '../../../../lib/tui/screens/run/failures.ts'
 import { type RunAction, reduceRun, startRun } from '../../../../lib/tui/screens/run/reduce.ts'
 import { listTabs } from '../../../../lib/tui/screens/run/state.ts'
 import { broadcast, floodTrace, line, ring } from '../../../render/flood.ts'
@@ -31,6 +32,20 @@ it('keeps the run that the learner is using, and offers the shrunk one as the ne
   const actions: RunAction[] = [...failing.slice(0, -1), { kind: 'step', by: 1 }, ...ending]
   expect(viewAfter(...actions)?.network.trace).not.toBe(trace)
   expect(viewAfter(...actions, { kind: 'cycle-failure', by: 1 })?.network.trace).toBe(trace)
+})
+
+it('leads the hints with a blocked goroutine only while that failure is on display', () => {
+  const cause = { title: 'Blocked on a mutex', fix: '', observed: '' }
+  const shown = failing.reduce(reduceRun, startRun('1.1'))
+  assert(shown.why)
+  const explanation = { ...shown.why.explanation, cause, isBlocked: true }
+  const report = { ...violatedReport, mistakes: [], explanation }
+  const blocked = toActions(gradeEvents(report)).reduce(reduceRun, startRun('1.1'))
+  expect(listFailedChecks(blocked)[0]?.id).toBe('blocked-goroutine')
+
+  const check = { id: 'other', name: 'Another check', required: true, status: 'failed', message: '' } as const
+  const other = reduceRun(blocked, { kind: 'show-star', trace: floodTrace(ring(3), []), check })
+  expect(listFailedChecks(other)[0]?.id).toBe('other')
 })
 
 it("ends on the report's failure, although the last failing run still fails", () => {
