@@ -1,4 +1,4 @@
-import { basename } from 'node:path'
+import path from 'node:path'
 import type { CallIndex } from '../../../analysis/explain/calls.ts'
 import { findMarkedLines } from '../../../analysis/explain/marked-lines.ts'
 import { listSkippedRanges } from '../../../analysis/explain/source-index.ts'
@@ -7,6 +7,11 @@ import type { CodeLine, RecordedCall } from '../../../runtime/program/code-recor
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSourceLine } from './code.ts'
 import { toOneLine } from './row.ts'
+
+/** A file's path from the program's folder, because two packages may have files of the same name. */
+export function nameSourceFile(file: string, { recording }: CallIndex): string {
+  return toOneLine(path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/'))
+}
 
 /** The whole program, marked with what one call did. `focusRow` has the line `focus`. */
 export function renderCallListing(
@@ -27,7 +32,7 @@ export function renderCallListing(
     const executed = call.lines.find(isHere)
     const outline = recording.outlines[line.file]
     if (line.line === 1 && Object.keys(recording.sources).length > 1)
-      rows.push(style.paint('title', toOneLine(basename(line.file))))
+      rows.push(style.paint('title', nameSourceFile(line.file, calls)))
     if (line === focused) focusRow = rows.length
     const own = notes.filter((note) => isHere(note.line))
     const count = executed && executed.count > 1 ? [`ran ${executed.count} times`] : []

@@ -73,7 +73,7 @@ export type Keymap = {
 }
 
 export type IntentSpec = 'back' | 'quit' | KeyBinding['intent'] | Unavailable
-type Unavailable = { kind: 'unavailable'; reason: string }
+export type Unavailable = { kind: 'unavailable'; reason: string }
 
 /** Takes the place of an intent that can't be carried out now. An empty reason shows no notice. */
 export const unavailable = (reason: string): Unavailable => ({ kind: 'unavailable', reason })

@@ -1,4 +1,5 @@
-import { basename } from 'node:path'
+import { basename, resolve } from 'node:path'
+import { isGoFile } from '../../../common/language.ts'
 import type { ChallengeVerdict } from '../../../playground/challenges/judge.ts'
 import type { BrokenRule } from '../../../playground/challenges/rules.ts'
 import { listActions } from '../../../playground/play/actions.ts'
@@ -153,11 +154,15 @@ export function getClock(play: PlayState): number {
   return Math.min(play.at, getAbnormalEnd(play)?.at ?? Infinity)
 }
 
-/** The line of the learner's file that the editor should open at. */
-export function getErrorLine(play: PlayState): { line: number } | undefined {
+/** Where the editor should open. `file` is set if that may not be the program's main file. */
+export function getErrorLine(play: PlayState): { file?: string; line: number } | undefined {
   const end = getAbnormalEnd(play)
   const location = end && 'location' in end ? end.location : undefined
-  const isOwnFile = location?.file === basename(getProgramFile(play))
+  const program = getProgramFile(play)
+  // A script's location has only a base name, and Go's has a path.
+  if (location && !play.error && isGoFile(program))
+    return { file: resolve(program, '..', location.file), line: location.line }
+  const isOwnFile = location?.file === basename(program)
   const line = play.error ? play.error.line : isOwnFile ? location?.line : undefined
   return line === undefined ? undefined : { line }
 }

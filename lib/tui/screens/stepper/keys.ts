@@ -3,8 +3,10 @@ import {
   bind,
   bindAction,
   bindPair,
+  type Intent,
   type KeyBinding,
   type Keymap,
+  type Unavailable,
   unavailable,
   unless,
 } from '../../kit/keys/keymap.ts'
@@ -15,6 +17,7 @@ import {
   findLastChange,
   findSender,
   getFocusLine,
+  hasVariables,
   listNames,
   type StepperState,
   stepperSlot,
@@ -22,19 +25,56 @@ import {
 
 const { send } = stepperSlot
 
-const help: Partial<Record<KeyMeaning, string>> = {
-  open: "Go to a variable's last change",
+type Help = Partial<Record<KeyMeaning, string>>
+
+const help: Help = {
   move: 'Previous or next event',
   step: "Step through this node's events",
-  page: 'Scroll the code or a variable',
+  page: 'Scroll the code or the message',
   ends: 'First or last event',
+  nextValue: 'Show the message in full',
+}
+
+const helpWithVariables: Help = {
+  ...help,
+  open: "Go to a variable's last change",
+  page: 'Scroll the code or a variable',
   nextValue: 'Show the next variable in full',
 }
 
+function goTo(index: number, reason: string): Intent | Unavailable {
+  return index === -1 ? unavailable(reason) : send({ kind: 'stepper-go', index })
+}
+
+function listValueKeys(stepper: StepperState): KeyBinding[] {
+  const showNext = send({ kind: 'stepper-variable' })
+  const isEmpty = listNames(stepper).length === 0
+  if (!hasVariables(stepper))
+    return [
+      unless(
+        isEmpty && 'This event has no message.',
+        bind('nextValue', showNext, 'Show the message in full', 'message'),
+      ),
+    ]
+  const reason =
+    stepper.variable === undefined ? 'Press v to select a variable.' : "It didn't change before this event."
+  return [
+    unless(
+      isEmpty && 'This event has no variables.',
+      bind('nextValue', showNext, 'Show the next variable in full', 'variable'),
+    ),
+    bind(
+      'open',
+      goTo(findLastChange(stepper), reason),
+      "Go to the selected variable's last change",
+      'last change',
+    ),
+  ]
+}
+
 export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap {
-  const { entries, index, variable, code } = stepper
-  const goTo = (target: number, reason: string) =>
-    target === -1 ? unavailable(reason) : send({ kind: 'stepper-go', index: target })
+  const { entries, index, code } = stepper
+  const texts = hasVariables(stepper) ? helpWithVariables : help
   const move = (by: number) =>
     send({ kind: 'stepper-go', index: Math.max(0, Math.min(entries.length - 1, index + by)) })
   const previous = findAtSameNode(stepper, -1)
@@ -57,23 +97,7 @@ export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap
           `at ${node}`,
         ),
       ),
-      withCode(
-        unless(
-          listNames(stepper).length === 0 && 'This event has no variables.',
-          bind('nextValue', send({ kind: 'stepper-variable' }), 'Show the next variable in full', 'variable'),
-        ),
-      ),
-      withCode(
-        bind(
-          'open',
-          goTo(
-            findLastChange(stepper),
-            variable === undefined ? 'Press v to select a variable.' : "It didn't change before this event.",
-          ),
-          "Go to the selected variable's last change",
-          'last change',
-        ),
-      ),
+      ...listValueKeys(stepper).map(withCode),
       back,
       withCode(
         bindAction(
@@ -86,6 +110,6 @@ export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap
       scrollPages,
       bindPair('ends', (by) => move(by * Infinity)),
       ...appKeys,
-    ].map((binding) => ({ ...binding, help: binding.meaning && help[binding.meaning] })),
+    ].map((binding) => ({ ...binding, help: binding.meaning && texts[binding.meaning] })),
   }
 }

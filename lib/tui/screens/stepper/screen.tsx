@@ -5,8 +5,8 @@ import { describeCall } from '../../../analysis/explain/wording.ts'
 import { abbreviateLine } from '../../../common/abbreviate.ts'
 import { formatJson } from '../../../common/format.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
-import { wrapPlain } from '../../../render/format/text.ts'
-import { renderCallListing } from '../../../render/pictures/explanation/listing.ts'
+import { truncateStart, wrapPlain } from '../../../render/format/text.ts'
+import { nameSourceFile, renderCallListing } from '../../../render/pictures/explanation/listing.ts'
 import { renderRule, toOneLine } from '../../../render/pictures/explanation/row.ts'
 import { renderTimeline, scrollBlocks } from '../../../render/pictures/explanation/timeline.ts'
 import { Screen } from '../../kit/components/screen.tsx'
@@ -20,6 +20,7 @@ import {
   getCalls,
   getFocusLine,
   getMessage,
+  hasVariables,
   listNames,
   messageName,
   type StepperState,
@@ -62,7 +63,10 @@ function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: Scr
   }
   const names = listNames(stepper)
   const isExpanded = variable !== undefined && names.includes(variable)
-  const variableRows = Math.floor(size.rows / 7)
+  const variableRows = hasVariables(stepper) ? Math.floor(size.rows / 7) : 1
+  // The listing has scrolled past the file's name.
+  const hasFiles = calls && Object.keys(calls.recording.sources).length > 1
+  const place = hasFiles && focus ? `runs ${nameSourceFile(focus.file, calls)}:${focus.line}` : ''
   return (
     <Screen
       title={stepper.title}
@@ -73,7 +77,7 @@ function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: Scr
         lines={[
           renderRule(
             theme.paint('strong', toOneLine(call && calls ? describeCall(call, calls) : status[code.kind])),
-            '',
+            place && theme.paint('quiet', truncateStart(place, style.width >> 1, theme.symbols.ellipsis)),
             style,
           ),
         ]}
@@ -91,7 +95,7 @@ function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: Scr
           <Lines
             lines={[
               renderRule(
-                isExpanded ? '' : 'After this event',
+                isExpanded || !hasVariables(stepper) ? '' : 'After this event',
                 !isExpanded && names.length > variableRows ? `${names.length - variableRows} more (v)` : '',
                 style,
               ),

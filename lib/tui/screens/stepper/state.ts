@@ -1,5 +1,6 @@
 import { CallIndex } from '../../../analysis/explain/calls.ts'
 import { findEntry, listTimeline, type TimelineEntry } from '../../../analysis/explain/timeline.ts'
+import { isGoFile } from '../../../common/language.ts'
 import type { Run } from '../../../rules/checks/run.ts'
 import type { CodeLine, CodeRecording } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
@@ -94,11 +95,17 @@ function reduceStepper(state: StepperState, action: StepperAction): StepperState
 const reasons: Record<Extract<CodeRecording, { kind: 'unavailable' }>['reason'], string> = {
   'unsupported-language': "The workbench can't record which lines of this program ran.",
   'program-changed': 'Your program has changed since this run. Grade it again to see its code.',
-  'too-large': 'This run is too large to show its lines and variables.',
-  'did-not-finish': 'The program ran out of time or memory, so its lines and variables are unknown.',
+  'too-large': 'This run is too large to show its code.',
+  'did-not-finish': "The program ran out of time or memory, so we don't know which lines ran.",
 }
 
 export const getCalls = ({ code }: StepperState) => (code.kind === 'recorded' ? code.calls : undefined)
+
+/** A Maelstrom test's screen knows its program only from the recording. */
+const getMainFile = (state: StepperState): string => getCalls(state)?.recording.file ?? state.file ?? ''
+
+/** A Go recording has lines, but no values. */
+export const hasVariables = (state: StepperState): boolean => !isGoFile(getMainFile(state))
 
 export function getMessage({ entries, index, source }: StepperState) {
   const event = entries[index]?.event
@@ -118,10 +125,12 @@ export function listNames(state: StepperState): string[] {
   ]
 }
 
-/** The line that changed the selected variable in this event, or else the event's first line. */
-export function getFocusLine({ entries, index, variable }: StepperState): CodeLine | undefined {
-  const call = entries[index]?.call
-  return call?.changes.find(({ path, line }) => line && path[0] === variable)?.line ?? call?.lines[0]
+/** The line that changed the selected variable in this event, or else the event's first line, preferably in the main file. */
+export function getFocusLine(state: StepperState): CodeLine | undefined {
+  const { entries, index, variable } = state
+  const { changes = [], lines = [] } = entries[index]?.call ?? {}
+  const changed = changes.find(({ path, line }) => line && path[0] === variable)?.line
+  return changed ?? lines.find(({ file }) => file === getMainFile(state)) ?? lines[0]
 }
 
 /** The nearest event at the same node, or -1. */

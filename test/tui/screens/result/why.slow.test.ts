@@ -299,7 +299,7 @@ describe('the stepper', () => {
   it("shows the events of a language that can't be instrumented", async () => {
     const recordCode = async () => ({ kind: 'unavailable', reason: 'unsupported-language' }) as const
     const app = await openStepper({ services: { recordCode } })
-    expect(app.text()).toContain('Only TypeScript and JavaScript')
+    expect(app.text()).toContain("can't record which lines")
     await expectEventsWithoutCode(app)
   })
 
