@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { hasGoToolchain } from '../../../lib/runtime/build/go-command.ts'
 import { gradeAsJson, runWorkbench } from '../../cli/in-process.ts'
-import { createCleanEnv, createDirWithWorkspace, executable } from '../../cli/workbench.ts'
+import { createCleanEnv, createDirWithWorkspace, createTempDir, executable } from '../../cli/workbench.ts'
 import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'
 
 afterAll(killAllTerminals)
@@ -85,6 +85,53 @@ describe.skipIf(!(await hasGoToolchain()))('Go in a real terminal', () => {
     appendFileSync(join(cwd, 'gossip-workspace/0-warm-up/1-echo.ts'), '// edited\n')
     await terminal.waitForText("Your TypeScript file wasn't graded. Press L")
     await terminal.pressAndWait('L', '1-echo.ts')
+  })
+
+  it('names the file of the code that it shows, and offers no variables', async () => {
+    const locksTwice = files['mine/reply/reply.go']
+      .replace('\n\nfunc', '; import "sync"; var mu sync.Mutex\n\nfunc')
+      .replace('\treturn', '\tmu.Lock()\n\treturn')
+    const cwd = await createDirWithWorkspace({ ...files, 'mine/reply/reply.go': locksTwice })
+    await runWorkbench('grade 0.1 --file mine', { cwd })
+    const terminal = open(cwd)
+    await terminal.waitForText('enter result')
+    await terminal.pressAndWait('\r', 'enter step')
+    await terminal.waitForText(/ 4▌ +mu\.Lock\(\)/)
+    await terminal.pressAndWait('\r', /runs main\.go:\d+/)
+    expect(terminal.screen().join('\n')).not.toMatch(/variable|After this event/)
+    await terminal.pressAndWait('?', 'Show the message in full')
+    expect(terminal.screen().join('\n')).not.toContain('variable')
+  })
+
+  it('shows the code of a Maelstrom test, beside the events that it inferred', async () => {
+    const cwd = createTempDir({
+      'go.mod': files['mine/go.mod'],
+      'main.go': files['mine/main.go'].replace('; "app/reply"', '').replace('reply.To', 'answer'),
+      'answer.go': `package main
+
+var seen = []any{}
+
+func answer(body map[string]any) map[string]any {
+\treply := map[string]any{"type": body["type"].(string) + "_ok", "in_reply_to": body["msg_id"]}
+\tswitch body["type"] {
+\tcase "broadcast":
+\t\tseen = append(seen, body["message"])
+\tcase "read":
+\t\treply["messages"] = seen
+\t}
+\treturn reply
+}
+`,
+    })
+    const args = 'test -w broadcast --node-count 1 --time-limit 3 --bin main.go --open'.split(' ')
+    const size = { columns: 120, rows: 70 }
+    const terminal = startInTerminal(process.execPath, [executable, ...args], size, createCleanEnv(), cwd)
+    await terminal.waitForText('enter step')
+    await terminal.pressAndWait('\r', /runs main\.go:\d+/)
+    // The run ends with the reply to its final read.
+    await terminal.pressAndWait('\x1b[F', /event (\d+) of \1/)
+    await terminal.waitForText(/11▌ +reply\["messages"\]/)
+    expect(terminal.screen().join('\n')).toMatch(/▸.*read.*n0 handles read.* 9 +seen = append/s)
   })
 
   it("keeps showing Go's failure when a formatter changes the TypeScript that passed", async () => {

@@ -163,7 +163,7 @@ async function runOnce(
       : { trace }
   const uiExitCode = open
     ? await (await import('./open-run.ts')).openTestRun(
-        { ...analysis, results, exitReason, file: lateMs === undefined ? file : undefined },
+        { ...analysis, rawTrace: trace, results, exitReason, file: lateMs === undefined ? file : undefined },
         context,
       )
     : 0
