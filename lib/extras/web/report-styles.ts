@@ -25,7 +25,7 @@ const cards = `
 .command { color: var(--text); user-select: all; }
 .frame { margin: .5rem 0; padding: .75rem; border-radius: .5rem; background: var(--background); white-space: pre-wrap; }
 .checks { flex-grow: 4; }
-.checks ul > li { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); gap: .5rem;
+.checks ul > li { display: grid; grid-template-columns: 6.5rem minmax(0, 1fr); gap: .5rem;
   align-items: baseline; padding: .5rem 0; border-top: 1px solid var(--line); }
 .checks .badge { justify-self: start; } .checks p { margin: 0; }
 .columns > .metrics { flex-basis: 16rem; align-self: start; }

@@ -72,7 +72,7 @@ it('a busy run stays under 1 MB, and says what it left out', () => {
   const plan = advanceWithTraffic(grader, createPlaygroundPlan(grader, { nodes: 25, seed: 1 }), 10_000, 10)
   const html = renderPage(plan)
   expect(Buffer.byteLength(html)).toBeLessThan(1_000_000)
-  expect(html).toMatch(/To keep this page small:[^<]*The table was sampled/)
+  expect(html).toMatch(/class="omissions muted">[^<]*The table was sampled/)
   expect(html).toMatch(/\d+ more values/)
 })
 

@@ -1,4 +1,5 @@
 import { basename, dirname, join, resolve, sep } from 'node:path'
+import { getLanguage, type Language } from '../../../common/language.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { getKind } from '../../../runtime/kinds/bundle.ts'
 import type { Bundle } from '../../../runtime/program/bundle.ts'
@@ -7,6 +8,8 @@ import { clip } from './sampling.ts'
 
 const maxLines = 600
 const maxFiles = 4
+/** As each language counts its lines. */
+const lineBreaks: Record<Language, RegExp> = { ts: /\r\n|[\n\r\u2028\u2029]/, go: /\r?\n/ }
 
 /** A page can be shared, so it never shows our programs. */
 export const isShipped = (file: string) => file.startsWith(join(findPackageRoot(), 'solutions') + sep)
@@ -27,7 +30,7 @@ export function listPageSources(
   return [...files].slice(0, maxFiles).flatMap((file) => {
     const text = sources.get(file)
     if (!text || isShipped(resolve(dirname(bundle.file), file))) return []
-    const lines = text.trimEnd().split(/\r\n|[\n\r\u2028\u2029]/)
+    const lines = text.trimEnd().split(lineBreaks[getLanguage(file)])
     const cited = citations.find((citation) => citation.file === file)?.line ?? 0
     const start = Math.max(0, Math.min(cited - maxLines / 2, lines.length - maxLines))
     if (lines.length > maxLines) omit(`Only ${maxLines} of the ${lines.length} lines of ${file} are shown.`)

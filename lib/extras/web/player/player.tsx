@@ -52,9 +52,7 @@ export function RunPlayer({
         {table && <PropagationTable table={table} at={at} node={step?.node} />}
         {source && <Source source={source} current={line} anchor={lastCitation?.line} />}
       </div>
-      {omissions.length > 0 && (
-        <p className="omissions muted">{`To keep this page small: ${omissions.join(' ')}`}</p>
-      )}
+      {omissions.length > 0 && <p className="omissions muted">{omissions.join(' ')}</p>}
     </>
   )
 }

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readFileSync, symlinkSync } from 'node:fs'
+import { existsSync, globSync, readFileSync, symlinkSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { prepareGoToolchain } from '../../../../lib/extras/classroom/isolation/go-toolchain.ts'
 import { PublicModules } from '../../../../lib/extras/classroom/isolation/public-modules.ts'
@@ -158,6 +158,41 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       'in/ada/go.sum': readHeavy('go.sum'),
     })
     expect((await gradeClass(cwd, ['--task', '0.1'], env)).verdicts).toEqual({ ada: 'passed' })
+  })
+
+  it.for(isolations)("shows each package's code with isolation by $isolation", async ({ env }) => {
+    const files = {
+      'in/ada/go.mod': goMod(),
+      'in/ada/main.go': main('import "app/store"', '\n\tstore.Add(1)\n'),
+      'in/ada/store/store.go': [
+        'package store',
+        '// Go counts no line at \u2028 or \u2029.',
+        'var seen map[int]bool',
+        'func Add(value int) {',
+        '\tseen[value] = true',
+        '\tprintln("added")',
+        '}',
+      ].join('\n'),
+    }
+    const gradePage = async () => {
+      const cwd = createTempDir(files)
+      expect((await gradeClass(cwd, ['--task', '0.1'], env)).verdicts).toEqual({ ada: 'threw' })
+      const pages = globSync('out/**/*.html', { cwd }).map((name) => readFileSync(join(cwd, name), 'utf8'))
+      expect(pages.join()).not.toContain(basename(cwd))
+      return pages.find((html) => html.includes('data-line=')) ?? ''
+    }
+    const page = await gradePage()
+    const lines = Array.from(
+      page.matchAll(/<div class="line( ran)?" data-line="(\d+)"><code>(.*?)<\/code>/g),
+      ([, ran, line, code = '']) => `${line}${ran ? '▌' : ' '}${code.replace(/<.*?>/g, '').trim()}`,
+    )
+    expect(lines).toEqual(
+      expect.arrayContaining(['4▌store.Add(1)', '5▌seen[value] = true', '6 println(&quot;added&quot;)']),
+    )
+    expect(page).toContain('<p class="aside">store/store.go</p>')
+    expect(page).toContain('<span class="keyword">func</span>')
+    expect(page).not.toMatch(/workbench-go-|__workbench|\/\/line /)
+    expect(await gradePage()).toBe(page)
   })
 
   it('adds another public module once the teacher has downloaded it', async () => {

@@ -24,8 +24,10 @@ export async function run(invocation: ReportInvocation): Promise<number> {
     throw new UserError('no-page', `--out must end in .html, but got "${out}".`)
   const { report, featuredRun, bundle } = await loadResult(invocation)
   const task = resolveTask(report.task, context)
+  // A page can be shared, so its commands name the program as the terminal does.
+  const shared = { ...report, file: formatPath(report.file, context.cwd) }
   const html = renderReportPage(`${report.task} ${task.title}`, [
-    renderReportSection({ report, featuredRun, bundle, fileArg: options.file }),
+    renderReportSection({ report: shared, featuredRun, bundle, fileArg: options.file }),
   ])
   if (options.file === undefined)
     announceProgram({ task, file: report.file, workspace: requireWorkspace(context) }, context)
