@@ -2,11 +2,17 @@
 // waiting when the check failed. Go doesn't record who holds a mutex, so no text claims to know that.
 
 import path from 'node:path'
+import { sortBy } from 'es-toolkit/array'
 import { groupBy } from '../../common/collections.ts'
 import { escapeText } from '../../common/escape.ts'
 import type { CallExcerpt, ExplainedEvent } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
-import type { CodeLine, HandledMessage, WaitingGoroutine } from '../../runtime/program/code-recording.ts'
+import type {
+  CodeLine,
+  HandledMessage,
+  RecordedCall,
+  WaitingGoroutine,
+} from '../../runtime/program/code-recording.ts'
 import { formatLocation } from '../../runtime/program/source-location.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { failedInit } from '../../simulator/protocol/parse-line.ts'
@@ -55,21 +61,30 @@ export function findStuckGoroutines(
 ): StuckGoroutines | undefined {
   const { goroutines, until } = calls.recording
   if (goroutines === undefined || (until ?? Infinity) <= subject.endsAt) return undefined
-  const waiting = goroutines.waiting.filter((goroutine) => !isSupervisor(goroutine, calls))
   // A run that has nothing left to do ends before its deadline.
   const at = until === undefined ? Math.max(goroutines.at, subject.endsAt) : subject.endsAt
   const isUnanswered = matchUnanswered(check, subject, calls)
   const omission = [subject.cause, ...subject.steps].find((step) => step?.kind === 'missing')
   if (isUnanswered === undefined && omission === undefined) return undefined
   const node = omission?.node ?? subject.nodes[0]
-  const rank = ([{ waitsFor }]: Group) => Object.keys(waits).indexOf(waitsFor)
-  const groups = [...groupBy(waiting, identify).values()].sort((a, b) => rank(a) - rank(b))
+  const groups = sortBy(
+    [...groupBy(goroutines.waiting, identify).values()],
+    [
+      ([first]) => Number(isBackground(first, calls)),
+      ([first]) => Object.keys(waits).indexOf(first.waitsFor),
+    ],
+  )
   const own = groups.filter(([first]) => first.node === node)
-  const stalled = own.filter(([first]) => first.waitsFor === 'mutex' || isStalled(first, at, calls))
+  const since = Math.max(
+    at - stalledAfterMs,
+    subject.steps.findLast((step) => step.at < at && step.node === node)?.at ?? 0,
+  )
+  const stalled = own.filter(([first]) => first.waitsFor === 'mutex' || !hasRunSince(since, first, calls))
   const handler = own.find((group) => group.some(({ handles }) => handles && isUnanswered?.(handles)))
   // A generator waits to send, and a supervisor waits for its workers, so those waits prove nothing by themselves.
   const isStuck = (group: Group) => {
     const [first] = group
+    if (first.waitsFor !== 'mutex' && isBackground(first, calls) && !first.mayHoldRequest) return false
     if (isUnanswered && first.mayHoldRequest) return !mayBeIdle(first)
     if (isUnanswered) return first.handles === undefined && ['mutex', 'nil-channel'].includes(first.waitsFor)
     return stalled.includes(group) && ['mutex', 'nil-channel', 'reply'].includes(first.waitsFor)
@@ -81,10 +96,10 @@ export function findStuckGoroutines(
     ? groups.filter(([first]) => first.node !== node && first.waitsFor === 'mutex').slice(0, 1)
     : []
   const isWorthShowing = ([first]: Group) =>
-    first.waitsFor !== 'mutex' && (first.waitsFor !== 'sleep' || first.handles !== undefined)
+    !(isLock && first.waitsFor === 'mutex') && (first.waitsFor !== 'sleep' || first.handles !== undefined)
   const others = (lead && isUnanswered ? own : stalled).filter(isWorthShowing)
   const lockedBy = lead?.[0].lockedBy
-  const busy = others.filter(([first]) => !mayBeIdle(first))
+  const busy = others.filter(([first]) => !mayBeIdle(first) && !isBackground(first, calls))
   const suspects = lockedBy?.isLeftLocked || (isLock && busy.length > 0) ? busy : others
   const shown = [...new Set([...(lead ? [lead] : []), ...suspects, ...(isLock ? [] : peers)])].slice(
     0,
@@ -181,26 +196,25 @@ function matchUnanswered(
   return ({ src, msgId }) => src === request.src && msgId === request.body.msg_id
 }
 
-/** Whether a goroutine has waited for its workers ever since the node was set up. */
-function isSupervisor({ node, waitsFor, handles, frames }: WaitingGoroutine, calls: CallIndex): boolean {
-  if (waitsFor !== 'wait-group' || handles !== undefined) return false
-  const [line] = calls.source.listInOrder(frames)
-  return calls
-    .callsOf(node)
-    .every(
-      (call) => calls.isSetup(call) || !calls.source.listInOrder(call.lines).some((other) => other === line),
-    )
+/** Whether a goroutine is a worker that ranges over its channel, or has done nothing since the node was set up. */
+function isBackground(goroutine: WaitingGoroutine, calls: CallIndex): boolean {
+  if (goroutine.handles) return false
+  const [line] = calls.source.listInOrder(goroutine.frames)
+  const setup = calls.callsOf(goroutine.node).findLast((call) => calls.isSetup(call))
+  return /^for .*\brange\b/.test(line?.code ?? '') || !hasRunSince(setup ?? -1, goroutine, calls)
 }
 
-function isStalled({ node, frames }: WaitingGoroutine, at: number, calls: CallIndex): boolean {
+/** Whether the function in which a goroutine waits has run after a time or a call. */
+function hasRunSince(
+  since: number | RecordedCall,
+  { node, frames }: WaitingGoroutine,
+  calls: CallIndex,
+): boolean {
   const [code = []] = calls.source.listFunctions({ activity: '', lines: frames.slice(0, 1) })
-  return !calls
-    .callsOf(node)
-    .some(
-      (call) =>
-        call.at > at - stalledAfterMs &&
-        calls.source.listInOrder(call.lines).some((line) => code.includes(line)),
-    )
+  const own = calls.callsOf(node)
+  const later =
+    typeof since === 'number' ? own.filter(({ at }) => at > since) : own.slice(own.indexOf(since) + 1)
+  return later.some((call) => calls.source.listInOrder(call.lines).some((line) => code.includes(line)))
 }
 
 function locate({ file, line }: CodeLine, { recording }: CallIndex): string {

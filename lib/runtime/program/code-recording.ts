@@ -109,7 +109,7 @@ export type WaitingGoroutine = {
     | 'sleep'
   /** Its frames in the learner's code, innermost first. */
   frames: CodeLine[]
-  /** The message that it's handling, if it's one of the Maelstrom library's handlers and we know that. */
+  /** The message that it's handling, if it was started to do that and we know which. */
   handles: HandledMessage | undefined
   /** Set if it's a handler of an unknown message, or if no goroutine of its node is reading stdin. */
   mayHoldRequest: boolean

@@ -32,15 +32,24 @@ const readsStdin = /^syscall\./m
 export function listWaitingGoroutines(state: GoEndState, recording: Recording): WaitingGoroutine[] {
   const { node } = state
   const messages = new Map(state.handlers)
-  const isReadingStdin = readsStdin.test(state.stacks)
+  const stacks = state.stacks.split('\n\n')
+  const reader = stacks.find((stack) => readsStdin.test(stack))
+  const usesLibrary = state.stacks.includes('/maelstrom/demo/go.')
   const holders = new Map<string, WaitingGoroutine['lockedBy']>()
-  return state.stacks.split('\n\n').flatMap((stack) => {
+  return stacks.flatMap((stack) => {
     const waitsFor = findWait(stack)
     const frames = locateGoFrames(stack, recording.bundle).map(({ file, line }) => ({ file, line }))
     const [innermost] = frames
     if (waitsFor === undefined || innermost === undefined || readsStdin.test(stack)) return []
     const isHandler = stack.includes('/maelstrom/demo/go.(*Node).handleMessage(')
-    const handles = isHandler ? messages.get(Number(/\d+/.exec(stack))) : undefined
+    const message = messages.get(Number(/\d+/.exec(stack)))
+    // Without the library, the goroutine that reads stdin may start one for each message, or a loop that sleeps or selects.
+    const isOwnHandler =
+      !usesLibrary &&
+      stack.includes(` in goroutine ${/\d+/.exec(reader ?? '')}\n`) &&
+      !['sleep', 'select'].includes(waitsFor) &&
+      !['init', 'topology'].includes(message?.type ?? '')
+    const handles = isHandler || isOwnHandler ? message : undefined
     const mutex = waitsFor === 'mutex' ? parseLocking(innermost, recording)?.mutex : undefined
     const lockedBy =
       mutex && holders.getOrInsertComputed(mutex, () => findLockingCall(mutex, state, recording))
@@ -49,7 +58,7 @@ export function listWaitingGoroutines(state: GoEndState, recording: Recording): 
       waitsFor,
       frames,
       handles,
-      mayHoldRequest: (isHandler && handles === undefined) || !isReadingStdin,
+      mayHoldRequest: (isHandler && handles === undefined) || reader === undefined,
       ...(lockedBy && { lockedBy }),
     }
   })
@@ -74,24 +83,35 @@ function findLockingCall(
   state: GoEndState,
   recording: Recording,
 ): WaitingGoroutine['lockedBy'] {
-  // A goroutine that waits for a Cond has released the mutex that it locked.
-  const condWaits = state.stacks
+  const stacks = state.stacks
     .split('\n\n')
-    .filter((stack) => findWait(stack) === 'condition')
-    .flatMap((stack) => locateGoFrames(stack, recording.bundle).slice(0, 1))
+    .map((stack) => ({ wait: findWait(stack), frames: locateGoFrames(stack, recording.bundle) }))
+  // A goroutine that waits for a Cond has released the mutex that it locked.
+  const condWaits = stacks.flatMap(({ wait, frames }) => (wait === 'condition' && frames[0]) || [])
   const calls = listCallsAndReads(state, recording).filter(
     ({ lines }) =>
       !lines.some(({ file, line }) => condWaits.some((wait) => wait.file === file && wait.line === line)),
   )
+  // A deferred Unlock is still to come only in a function that hasn't returned.
+  const frames = stacks.flatMap((stack) => stack.frames)
+  const isUnfinished = ({ file, line }: CodeLine) => {
+    const around = recording.outlines[file]?.functions.findLast(
+      ({ first, last }) => first <= line && line <= last,
+    )
+    return frames.some(
+      (frame) => frame.file === file && line < frame.line && frame.line <= (around?.last ?? 0),
+    )
+  }
   const field = mutex.split('.').at(-1)
-  const exact = findLastLock((name) => name === mutex, calls, recording)
-  const similar = findLastLock((name) => name.split('.').at(-1) === field, calls, recording)
+  const exact = findLastLock((name) => name === mutex, isUnfinished, calls, recording)
+  const similar = findLastLock((name) => name.split('.').at(-1) === field, isUnfinished, calls, recording)
   return [exact, similar].find((found) => found?.isLeftLocked) ?? exact ?? similar
 }
 
 /** Counts a `Lock` once the next statement has started, and a deferred `Unlock` at once. */
 function findLastLock(
   isMutex: (name: string) => boolean,
+  isUnfinished: (lock: CodeLine) => boolean,
   calls: RecordedCall[],
   recording: Recording,
 ): WaitingGoroutine['lockedBy'] {
@@ -110,15 +130,17 @@ function findLastLock(
   let unreleased: WaitingGoroutine['lockedBy']
   for (const call of calls) {
     let balance = 0
+    let line: CodeLine | undefined
     for (const executed of call.lines) {
       const { lock, isUnlock } = roles.getOrInsertComputed(`${executed.line} ${executed.file}`, () =>
         classify(executed),
       )
       balance += executed.count * (Number(lock !== undefined) - Number(isUnlock))
-      if (lock) last = { call, line: lock, isLeftLocked: false }
+      line = lock ?? line
+      if (lock && isUnfinished(lock)) last = { call, line: lock, isLeftLocked: false }
     }
     held = Math.max(held + balance, 0)
-    if (balance > 0) unreleased = last && { ...last, isLeftLocked: true }
+    if (balance > 0) unreleased = line && { call, line, isLeftLocked: true }
   }
   return held > 0 ? unreleased : last
 }
