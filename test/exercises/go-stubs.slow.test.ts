@@ -18,11 +18,6 @@ import { gradeUntilFailure } from '../support/grade-until-failure.ts'
 const tasks = allTasks(track)
 const harness = await setUpHarness()
 
-/** 2.5's TypeScript stub supplies working gossip, which can't be generated. So the Go stub stops at an earlier request. */
-const differences: Record<string, object> = {
-  '2.5': { message: expect.stringMatching(/^Expected "broadcast_ok", but .* with error 10: $/) },
-}
-
 describe.skipIf(!(await hasGoToolchain()))('the Go stubs', () => {
   const folder = createTempDir({
     ...readGoModule(),
@@ -49,10 +44,7 @@ describe.skipIf(!(await hasGoToolchain()))('the Go stubs', () => {
     const grader = toIntegerGrader(options.grader)
     const expected = await findReason(join(task.folder, 'stub.ts'), grader)
     expect(expected).toMatchObject({ verdict: 'violated', message: expect.any(String) })
-    expect(await findReason(taskFilePath({ folder }, task, 'go'), grader)).toEqual({
-      ...expected,
-      ...differences[task.number],
-    })
+    expect(await findReason(taskFilePath({ folder }, task, 'go'), grader)).toEqual(expected)
   })
 
   // A grading stops at the first failure, so it sends few of a task's requests.

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
+import type { Language } from '../../common/language.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
 import type { Task } from './task.ts'
 
@@ -10,8 +11,8 @@ export function solutionsFolder({ folder }: Pick<Task, 'folder'>): string {
   return path.join(root, 'solutions', path.basename(subtrack), path.basename(folder))
 }
 
-export function solutionFile(task: Task): string {
-  return path.join(solutionsFolder(task), 'solution.ts')
+export function solutionFile(task: Task, language: Language = 'ts'): string {
+  return path.join(solutionsFolder(task), `solution.${language}`)
 }
 
 /** Our program that earns every star: `variants/stars.ts`, or the solution if the stars need no other design. */

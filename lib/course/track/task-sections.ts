@@ -1,5 +1,5 @@
 import type { Language } from '../../common/language.ts'
-import { adaptGoalToGo, readGoReference } from './go-notes.ts'
+import { selectLanguage } from './language-blocks.ts'
 import { writeLimitsSection } from './limits.ts'
 import { type Prediction, splitIdea } from './prediction.ts'
 import { readExerciseFile } from './root.ts'
@@ -26,10 +26,10 @@ export type TaskSections = {
 export type CheckDescription = { name: string; isStar: boolean; rule: string }
 
 export function readTaskSections(task: Task, language: Language = 'ts'): TaskSections {
-  const sections = readTaskText(task).split(/^(?=## )/m)
+  const sections = readTaskText(task, language).split(/^(?=## )/m)
   const indexOf = (heading: string) => sections.findIndex((section) => section.startsWith(`## ${heading}\n`))
   const read = (heading: string) => (sections[indexOf(heading)] ?? '').replace(/^.*\n+/, '').trimEnd()
-  const protocol = readExerciseFile('protocol.md')
+  const protocol = selectLanguage(readExerciseFile('protocol.md'), language, 'protocol.md')
   const rules = `${read('Details')}\n\n${protocol}`
   const checks = [...rules.matchAll(checkSection)].flatMap(parseCheckSection)
   const [first = ''] = sections
@@ -37,18 +37,27 @@ export function readTaskSections(task: Task, language: Language = 'ts'): TaskSec
     opening: first.startsWith('## ') ? '' : first.trim(),
     problem: read('Problem'),
     ...splitIdea(read('Idea'), task.number),
-    goal: language === 'go' ? adaptGoalToGo(read('Goal'), task) : read('Goal'),
+    goal: read('Goal'),
     checks: checks.sort((a, b) => Number(a.isStar) - Number(b.isStar)),
     details: [
       '## Details\n',
       rules,
       // A Go grading has no limit runs.
-      language === 'go' ? readGoReference() : writeLimitsSection(task.limits),
+      language === 'go' ? readGoPitfalls() : writeLimitsSection(task.limits),
       ...sections.slice(indexOf('Details') + 1),
     ]
       .filter(Boolean)
       .join('\n'),
   }
+}
+
+/** The first section of go-api.md, which has the library's pitfalls. */
+function readGoPitfalls(): string {
+  return (
+    readExerciseFile('go-api.md')
+      .replaceAll('\r\n', '\n')
+      .split(/^(?=## )/m)[1] ?? ''
+  )
 }
 
 export function countTaskStars(task: Task): number {

@@ -3,7 +3,7 @@ import type { Language } from '../../common/language.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
 import { unusualDataTag, unusualDataTopic, writeDataHint } from './data-hint.ts'
-import { adaptHintToGo } from './go-notes.ts'
+import { selectLanguage } from './language-blocks.ts'
 import { limitsTag, writeLimitHint } from './limit-hint.ts'
 import { lockHints } from './lock-hints.ts'
 import { readReadme } from './readme.ts'
@@ -31,18 +31,18 @@ export function formatHintTitle({ topic, step }: Hint): string {
   return `${topic} (${step})`
 }
 
-export function readTaskText(task: Task): string {
-  return readReadme(task.folder, task.number).body
+export function readTaskText(task: Task, language: Language = 'ts'): string {
+  return readReadme(task.folder, task.number, language).body
 }
 
 /** The hints in hints.md, then the generated ones about limits and unusual data, and in Go those about locks. */
 export function readTaskHints(task: Task, language: Language = 'ts'): Hint[] {
   const file = join(task.folder, 'hints.md')
-  const markdown = readCourseFile(file).replaceAll('\r\n', '\n')
+  const markdown = selectLanguage(readCourseFile(file), language, file)
   const hints = splitSections(markdown, '##').flatMap((section) => parseTopic(section, file))
   const generated = [
     { topic: "The task's limits", checks: [limitsTag], text: writeLimitHint(task.limits) },
-    { topic: unusualDataTopic, checks: [unusualDataTag], text: writeDataHint(task.limits) },
+    { topic: unusualDataTopic, checks: [unusualDataTag], text: writeDataHint(task.limits, language) },
   ]
   for (const { topic, checks, text } of generated)
     if (text !== undefined) hints.push({ topic, step: 'nudge', checks, text })
@@ -51,7 +51,6 @@ export function readTaskHints(task: Task, language: Language = 'ts'): Hint[] {
     id: `${hint.topic}/${hint.step}`,
     level: index + 1,
     ...hint,
-    text: language === 'go' ? adaptHintToGo(hint.text, task) : hint.text,
   }))
 }
 

@@ -28,7 +28,7 @@ const tones: Record<string, Tone> = {
   comment: 'quiet',
 }
 
-export function highlightTypeScript(code: string, paint: Paint): string {
+export function highlightCode(code: string, language: Language, paint: Paint): string {
   let offset = 0
   const paintNode = (node: HighlightedNode): string => {
     if (node.type === 'text') {
@@ -38,11 +38,14 @@ export function highlightTypeScript(code: string, paint: Paint): string {
     if (node.type !== 'element') return ''
     const [, type = ''] = node.properties.className as string[]
     // A declared name has the same type as a call, which stays plain.
-    const tone = type === 'function' && code.endsWith('function ', offset) ? 'strong' : tones[type]
+    const tone =
+      type === 'function' && code.endsWith(language === 'go' ? 'func ' : 'function ', offset)
+        ? 'strong'
+        : tones[type]
     const text = node.children.map(paintNode).join('')
     return tone ? paint(tone, text) : text
   }
-  return refractor.highlight(code, 'typescript').children.map(paintNode).join('')
+  return refractor.highlight(code, grammars[language]).children.map(paintNode).join('')
 }
 
 /** Keyed by Prism's token type. */

@@ -1,6 +1,7 @@
 import { lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { sum } from '../../common/collections.ts'
-import { highlightTypeScript } from './highlight.ts'
+import type { Language } from '../../common/language.ts'
+import { highlightCode } from './highlight.ts'
 import type { Paint } from './paint.ts'
 import type { RenderOptions } from './render-options.ts'
 import { columnGap, formatTable, measureCells } from './table.ts'
@@ -20,6 +21,9 @@ export const renderMarkdown: MarkdownRenderer = (markdown, style) => renderBlock
 
 const margin = '  '
 
+/** Example messages are JSON5, which highlights as TypeScript does. */
+const fenceLanguages: Record<string, Language> = { ts: 'ts', json5: 'ts', go: 'go' }
+
 function renderBlocks(tokens: Token[], style: RenderOptions): string[] {
   return joinParagraphs(tokens.map((token) => renderBlock(token as MarkedToken, style)))
 }
@@ -35,8 +39,8 @@ function renderBlock(token: MarkedToken, style: RenderOptions): string[] {
       return wrap(paint('title', prefix + renderInline(token.tokens, paint)), width)
     }
     case 'code': {
-      const code =
-        token.lang === 'ts' && hasColor(paint) ? highlightTypeScript(token.text, paint) : token.text
+      const language = fenceLanguages[token.lang ?? '']
+      const code = language && hasColor(paint) ? highlightCode(token.text, language, paint) : token.text
       return code.split('\n').flatMap((line) => wrapCode(margin + line, width))
     }
     case 'blockquote':

@@ -3,17 +3,15 @@ import { expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { isOutdatedStub, isUntouchedStub, readHistory, readStub } from '../../../lib/course/track/stubs.ts'
 import type { Grader } from '../../../lib/rules/grader/grader.ts'
-import { renderGoStub } from '../../exercises/render-go-stub.ts'
 
 const stubs = await Promise.all(
   allTasks(loadTrack()).map(async (task) => {
     const grader: Grader = (await import(join(task.folder, 'grader', 'grader.ts'))).default
-    return { task, grader, text: renderGoStub(task, grader, readStub(task)) }
+    return { task, grader, text: readStub(task, 'go') }
   }),
 )
 
-it('keeps each stub.go and its history in sync with the task (`npm run stubs` updates them)', async () => {
-  for (const { task, text } of stubs) await expect(text).toMatchFileSnapshot(join(task.folder, 'stub.go'))
+it('has each stub.go in its history (`npm run stubs` updates that)', async () => {
   const history = stubs.map(({ task, text }) => [
     task.number,
     [...new Set([...readHistory(task, 'go'), text])],

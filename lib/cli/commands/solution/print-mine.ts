@@ -3,7 +3,7 @@ import { UserError } from '../../../common/user-error.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { findProgramFile, hasBothLanguages } from '../../../course/workspace/current-program.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
-import { highlightTypeScript } from '../../../render/format/highlight.ts'
+import { highlightCode } from '../../../render/format/highlight.ts'
 import { loadPassedProgram } from '../../../submission/passed-programs.ts'
 import type { SourceFile } from '../../../submission/program-snapshot.ts'
 import { readSavedPass } from '../../../submission/upgrade-passes.ts'
@@ -38,7 +38,7 @@ export function printMine(task: Task, path: string | undefined, context: CliCont
   const text = chosen.text.replace(/\n$/, '')
   // A file or a pipe gets the text as it is, with its tabs and line ends.
   if (context.height === Infinity) context.printRaw(text)
-  else context.print(highlightTypeScript(text.replace(/\r$/gm, ''), context.style.paint))
+  else context.print(highlightCode(text.replace(/\r$/gm, ''), 'ts', context.style.paint))
   const [, ...others] = paths
   if (path === undefined && others.length > 0)
     context.notify(

@@ -7,7 +7,7 @@ import type { Task } from '../../../course/track/task.ts'
 import { appendEntry } from '../../../course/workspace/journal.ts'
 import { findLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
-import { highlightTypeScript } from '../../../render/format/highlight.ts'
+import { highlightCode } from '../../../render/format/highlight.ts'
 import { formatDesignRows } from '../../../render/wording/design-rows.ts'
 import type { SolutionInvocation } from './command.ts'
 import { printMine } from './print-mine.ts'
@@ -35,7 +35,7 @@ export async function run({
   for (const [index, { file, source }] of [chosen, ...(options.variants ? others : [])].entries()) {
     if (index > 0) context.print('')
     const program = `${formatHeader(task, relative(findPackageRoot(), file))}\n\n${source.trimEnd()}`
-    context.print(highlightTypeScript(program, context.style.paint))
+    context.print(highlightCode(program, 'ts', context.style.paint))
   }
   const [example] = others
   if (example && !options.variants) {

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { Box } from 'ink'
 import { useCallback } from 'react'
-import { highlightTypeScript } from '../../../render/format/highlight.ts'
+import { highlightCode } from '../../../render/format/highlight.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { hardWrap, measureWidth, sanitize } from '../../../render/format/text.ts'
 import { renderTaskHeading } from '../../../render/print/task-overview.ts'
@@ -50,7 +50,7 @@ function SourcePane({ title, source, width }: { title: string; source: string; w
   const theme = useTheme()
   const render = useCallback(
     ({ width, paint }: RenderOptions) =>
-      highlightTypeScript(sanitize(source).trimEnd(), paint)
+      highlightCode(sanitize(source).trimEnd(), 'ts', paint)
         .split('\n')
         .flatMap((line) => (measureWidth(line) > width ? hardWrap(line, width) : line)),
     [source],
