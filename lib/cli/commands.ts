@@ -41,7 +41,7 @@ const watch: RunnableCommand = {
 
 /** The public commands, in the order that `--help` lists them. */
 export const commands = [
-  withHandler(startCommand, () => import('./commands/start/run.ts')),
+  extras.start ?? withHandler(startCommand, () => import('./commands/start/run.ts')),
   withHandler(listCommand, () => import('./commands/list/run.ts')),
   withHandler(showCommand, () => import('./commands/show/run.ts')),
   grade,

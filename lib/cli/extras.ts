@@ -7,10 +7,12 @@ import { nodeCommand } from '../extras/maelstrom/commands/node/command.ts'
 import { testCommand } from '../extras/maelstrom/commands/test/command.ts'
 import { reportCommand } from '../extras/web/commands/report/command.ts'
 import { doctorCommand } from './commands/doctor/command.ts'
+import { startCommand } from './commands/start/command.ts'
 import { type RunnableCommand, withHandler } from './options/definition.ts'
 
 type Extras = {
-  /** Each of these two wraps the core's command of that name, and takes its place. */
+  /** Each of these three wraps the core's command of that name, and takes its place. */
+  start?: RunnableCommand
   grade?: RunnableCommand
   doctor?: RunnableCommand
   /** The commands that the extras add. */
@@ -18,6 +20,7 @@ type Extras = {
 }
 
 export const extras: Extras = {
+  start: withHandler(startCommand, () => import('../extras/maelstrom/commands/start/run.ts')),
   grade: withHandler(maelstromGradeCommand, () => import('../extras/maelstrom/commands/grade/run.ts')),
   doctor: withHandler(doctorCommand, () => import('../extras/classroom/commands/doctor/run.ts')),
   commands: [

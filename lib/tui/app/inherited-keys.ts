@@ -4,6 +4,7 @@ import { bindChallenge, bindTable, listClosedTaskBindings } from '../kit/keys/sh
 import type { AppState } from '../kit/store/state.ts'
 import { gossipSlot } from '../screens/gossip/state.ts'
 import { hintsSlot } from '../screens/hints/state.ts'
+import { racesSlot } from '../screens/races/state.ts'
 import { resultSlot } from '../screens/result/state.ts'
 import { runSlot } from '../screens/run/slot.ts'
 import { solutionSlot } from '../screens/solution/state.ts'
@@ -17,6 +18,7 @@ import { getSelectedEntry, trackSlot } from '../screens/track/state.ts'
 /** These show more about the screen that opened them, and hold no work of the learner's that a key could discard. */
 const detailSlots = [
   resultSlot,
+  racesSlot,
   runSlot,
   stepperSlot,
   hintsSlot,

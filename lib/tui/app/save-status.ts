@@ -3,6 +3,7 @@ import type { Theme } from '../kit/hooks/use-theme.ts'
 import type { AppState } from '../kit/store/state.ts'
 import { hintsSlot } from '../screens/hints/state.ts'
 import { playSlot } from '../screens/playground/reduce.ts'
+import { racesSlot } from '../screens/races/state.ts'
 import { resultSlot } from '../screens/result/state.ts'
 import { runSlot } from '../screens/run/slot.ts'
 import { getReport } from '../screens/run/state.ts'
@@ -21,6 +22,8 @@ export function describeSaveStatus(state: AppState, theme: Theme): SaveStatus {
   if (owner === undefined) return {}
   if (playSlot.is(owner))
     return playSlot.find(state)?.isOutdated ? { mark: paint('warn', 'outdated program') } : {}
+  if (racesSlot.is(owner) && task?.raceCheck?.isOutdated && !hintsSlot.isOnTop(state))
+    return { mark: paint('warn', outdated) }
   const table = tableSlot.find(state)
   const isAboutTable = owner === table || (runSlot.is(owner) && !owner.example)
   if (isAboutTable && table?.isDue && table.result) return { mark: paint('warn', 'outdated program') }

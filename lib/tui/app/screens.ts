@@ -12,6 +12,7 @@ import { hintsScreen } from '../screens/hints/screen.tsx'
 import { lwwScreen } from '../screens/lww/screen.tsx'
 import { playScreen } from '../screens/playground/screen.tsx'
 import { practiceScreen } from '../screens/practice/screen.tsx'
+import { racesScreen } from '../screens/races/screen.tsx'
 import { resultScreen } from '../screens/result/screen.tsx'
 import { runScreen } from '../screens/run/screen.tsx'
 import { solutionScreen } from '../screens/solution/screen.tsx'
@@ -28,6 +29,7 @@ export const screens = [
   taskScreen,
   runScreen,
   resultScreen,
+  racesScreen,
   tableScreen,
   stepperScreen,
   hintsScreen,

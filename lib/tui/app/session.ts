@@ -73,6 +73,7 @@ export function createSession(
     size,
     isScreenReader,
     editorError,
+    canCheckRaces: services.checkRaces !== undefined,
     baseFolder,
   }
   let isClosed = false

@@ -17,12 +17,17 @@ import { setUpWorkspace } from '../../../course/workspace/set-up.ts'
 import { describeSharedWorkspace } from '../../../course/workspace/upgrade.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
 import { formatPath } from '../../../render/format/text.ts'
+import type { RaceCheckService } from '../../../tui/kit/store/race-check.ts'
 import type { CliContext } from '../../process/context.ts'
 import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import type { StartInvocation } from './command.ts'
 import { openWorkspace } from './open-workspace.ts'
 
-export async function run({ args: [name], options, context }: StartInvocation): Promise<number> {
+/** `checkRaces` comes from the extra that wraps this command. */
+export async function run(
+  { args: [name], options, context }: StartInvocation,
+  checkRaces?: RaceCheckService,
+): Promise<number> {
   const track = loadTrack()
   const task = name === undefined ? undefined : requireTask(track, name, context.cwd)
   if (options.lang === 'go') assertGoInstalled()
@@ -64,7 +69,10 @@ export async function run({ args: [name], options, context }: StartInvocation): 
     track,
     workspace,
   )
-  const exitCode = await runTerminalUi(services, context, { inline: options.inline === true, task })
+  const exitCode = await runTerminalUi({ ...services, checkRaces }, context, {
+    inline: options.inline === true,
+    task,
+  })
   for (const notice of notices) context.notify(notice)
   return exitCode
 }

@@ -9,8 +9,11 @@ import {
   type GradeResult,
 } from '../../../grading/grade/result.ts'
 import { explainDataRace } from '../../../report/data-race.ts'
-import { planRuns } from '../../../rules/grader/planned-runs.ts'
+import { integersOnly } from '../../../rules/grader/execution.ts'
+import type { Grader } from '../../../rules/grader/grader.ts'
+import { isLimitRun, planRuns } from '../../../rules/grader/planned-runs.ts'
 import type { DataRace } from '../../../simulator/trace/event.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
 import { listRacePlans, type RaceChecker } from '../workloads/race-check.ts'
 import { describeRaceCheck, type RaceCheck } from '../workloads/race-outcome.ts'
 import { toTestSettings } from '../workloads/settings.ts'
@@ -31,19 +34,19 @@ export async function gradeWithRaceCheck(
     },
   }
   if (job.bundled.kind === 'build-error') return finishGrading(job, await grade(simulation))
-  const check = await checkRaces(job, raceChecker)
+  job.onEvent({ kind: 'stage', stage: 'checking-races' })
+  const check = await raceChecker(listRaceWorkloads(options.grader, options.seed))
   if (check.kind === 'race') return finishGrading(job, reportRace(job, check.race))
   const result = await grade(simulation, (pass) => beforeDebrief?.(addRaceCheck(pass, check)))
   return finishGrading(job, addRaceCheck(result, check))
 }
 
 /** A node that exits on a request that the task adds gets the original exercise's requests instead. */
-function checkRaces(job: GradingJob, raceChecker: RaceChecker): Promise<RaceCheck> {
-  const { grader, runs, seed, onEvent } = job
-  onEvent({ kind: 'stage', stage: 'checking-races' })
-  const plans = runs.map(({ plan }) => job.execution.adaptPlan(plan))
+export function listRaceWorkloads(grader: Grader, seed: number): Plan[][] {
+  const runs = planRuns(grader, seed).filter((run) => !isLimitRun(run))
+  const plans = runs.map(({ plan }) => integersOnly.adaptPlan(plan))
   const original = grader.original && toTestSettings({ ...grader.original.test, seed })
-  return raceChecker([plans, ...(original ? listRacePlans(original) : [])])
+  return [plans, ...(original ? listRacePlans(original) : [])]
 }
 
 /** A race ends a grading, as a crash does. Simulating a Go node can take a minute, and couldn't change the verdict. */

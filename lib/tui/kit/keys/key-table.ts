@@ -20,6 +20,7 @@ export const keyTable = {
   edit: { keys: ['e'], help: 'Edit your program' },
   language: { keys: ['L'], help: 'Switch to Go or TypeScript' },
   grade: { keys: ['g'], help: 'Grade your program' },
+  races: { keys: ['R'], help: 'Check for races (no sandbox)' },
   hint: { keys: ['h'], help: 'Show a hint' },
   nextTask: { keys: ['n'], help: 'Open the next task' },
   nextValue: { keys: ['v'], help: 'Select the next value' },

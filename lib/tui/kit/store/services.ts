@@ -32,6 +32,7 @@ import type { SavedResult } from '../../../submission/load-runs.ts'
 import type { GradingTrigger } from '../../../submission/record-grading.ts'
 import type { StartingProgram } from '../../../submission/start-from/start-from.ts'
 import type { PlaygroundServices } from './playground-services.ts'
+import type { RaceCheckService } from './race-check.ts'
 
 /** A program that isn't its task's current one. `isLanguageSwitch` is set if switching languages would choose it. */
 export type OtherProgram = { file: string; isLanguageSwitch: boolean }
@@ -99,6 +100,8 @@ export type TuiServices = {
     program: { task: string; file: string },
     signal: AbortSignal,
   ): Promise<CompilerFindings | undefined>
+  /** An extra supplies this. Without it, the UI doesn't mention data races. */
+  checkRaces?: RaceCheckService | undefined
   /** Returns the learner's code and our designs, and records that the solution was viewed. */
   revealSolution(task: Task): SolutionSources
   /** The task's saved result, which may come from another terminal. */

@@ -11,6 +11,7 @@ export type AppState = {
   size: TerminalSize
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined
+  canCheckRaces: boolean
   /** Screen-reader mode disables animation. */
   isScreenReader: boolean
   /** Paths are shown relative to this folder. */

@@ -12,6 +12,7 @@ import {
 } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { openLostWrite } from '../lww/keys.ts'
+import { bindRaceEdit, listRaceKeys } from '../races/keys.ts'
 import { getCurrentViewer } from '../run/display.ts'
 import { describeMissingViewer, getRunKeymap, hasPassed, type RunKeys } from '../run/keys.ts'
 import { showsGrading } from '../run/preview.ts'
@@ -87,10 +88,13 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
   )
   const report = getReport(run)
   const tuning = report && needsTuning(report) ? [openCalculator] : []
-  const fixing = [bindEdit(task, state, findShownLine(run, task)), ...tuning, bindHint(task)]
+  const shownLine = findShownLine(run, task)
+  const edit = (!shownLine && bindRaceEdit(task, state)) || bindEdit(task, state, shownLine)
+  const races = listRaceKeys(task, state)
+  const fixing = [edit, ...tuning, bindHint(task)]
   // The debrief's own text offers this key.
   const nextTask = tab === 'Debrief' ? hide(bindNextTask(task, state)) : bindNextTask(task, state)
-  const primary = isPassed ? [nextTask, solution] : [...fixing, ...(hasCause ? [cause] : [])]
+  const primary = isPassed ? [nextTask, ...races, solution] : [...fixing, ...(hasCause ? [cause] : [])]
   const challenge = debrief?.challenge && tab === 'Debrief' ? [bindChallenge(task.task)] : []
 
   /** An 80-column footer must have room for the tab's own keys, and for the key that switches tabs. */
@@ -118,7 +122,7 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
     ...(debrief ? [openInterview] : []),
     ...(hasDemo ? [openLostWrite] : []),
     ...(debrief ? [openComparisons] : []),
-    ...(isPassed ? fixing : [solution]),
+    ...(isPassed ? fixing : [solution, ...races]),
     bindGrade(task),
     hide(bindLanguage(task)),
     bindTable(task.task),

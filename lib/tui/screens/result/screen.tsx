@@ -1,6 +1,10 @@
 import { defineScreen } from '../../kit/define-screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { tickWhile } from '../../kit/store/store.ts'
+import { isGoTask } from '../races/state.ts'
+import { describeRaces } from '../races/text.ts'
+import { hasPassed } from '../run/keys.ts'
 import { isAnimating } from '../run/reduce.ts'
 import { RunScreen } from '../run/screen.tsx'
 import { getRun, sendToRun } from '../run/slot.ts'
@@ -20,7 +24,11 @@ export const resultScreen = defineScreen(resultSlot, {
 })
 
 function ResultScreen({ state }: { state: AppState }) {
+  const theme = useTheme()
   const open = getOpenTask(state)
   const title = `${open.task.number} ${open.task.title}`
-  return <RunScreen screen={{ run: getGrading(open), title, isOutdated: open.isOutdated }} state={state} />
+  const run = getGrading(open)
+  const note =
+    state.canCheckRaces && isGoTask(open) && hasPassed(run) ? describeRaces(open, theme) : undefined
+  return <RunScreen screen={{ run, title, isOutdated: open.isOutdated }} note={note} state={state} />
 }

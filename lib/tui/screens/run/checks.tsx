@@ -2,13 +2,13 @@ import { Box, Text } from 'ink'
 import { localizeCommands } from '../../../course/launcher.ts'
 import { paintCodeSpans } from '../../../render/format/paint.ts'
 import { sanitize } from '../../../render/format/text.ts'
-import { renderNotes } from '../../../render/print/debrief-text.ts'
 import { describeUnfinishedCheck, getCheckBadge } from '../../../render/wording/check-wording.ts'
 import type { Report } from '../../../report/report.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { Field, Paragraph } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { renderResultNotes } from './notes.ts'
 import { getReport, type RunState } from './state.ts'
 
 /** Lists every check, then gives the details that don't fit in the list. */
@@ -43,7 +43,7 @@ export function ChecksPane({ run }: { run: RunState }) {
 
 export function Notes({ report }: { report: Report }) {
   const theme = useTheme()
-  return renderNotes(report, { ...theme, width: Infinity }).map((note) => (
+  return renderResultNotes(report, { ...theme, width: Infinity }).map((note) => (
     <Paragraph key={note}>{note}</Paragraph>
   ))
 }

@@ -8,15 +8,16 @@ import {
   wrap,
   wrapIndented,
 } from '../../../render/format/text.ts'
-import { listMissedStars, renderFindings, renderNotes } from '../../../render/print/debrief-text.ts'
+import { listMissedStars, renderFindings } from '../../../render/print/debrief-text.ts'
 import { renderVerdict } from '../../../render/print/report-text.ts'
 import type { Report } from '../../../report/report.ts'
 import type { Debrief } from '../../../rules/grader/lesson.ts'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { Lines } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { renderResultNotes } from './notes.ts'
 
-type DebriefProps = { report: Report; debrief: Debrief; isOwn: boolean }
+type DebriefProps = { report: Report; debrief: Debrief; isOwn: boolean; noteRows: number }
 
 /** The title, the tabs, the footer and the terminal's last row. */
 const frameRows = 4
@@ -28,7 +29,7 @@ export function DebriefView(props: DebriefProps) {
   const { columns, rows } = useWindowSize()
   const padding = columns >= 82 ? 1 : 0
   const style = { ...useTheme(), width: Math.min(columns - 2 * padding, maxWidth), hideCommandHints: true }
-  const height = useIsScreenReaderEnabled() ? Infinity : rows - frameRows
+  const height = useIsScreenReaderEnabled() ? Infinity : rows - frameRows - props.noteRows
   const { top, scrolled, bottom } = layOutDebrief(props, height, style)
   const show = (lines: string[]) => (
     <Box flexDirection="column" flexShrink={0} paddingX={padding}>
@@ -54,7 +55,7 @@ function layOutDebrief({ report, debrief, isOwn }: DebriefProps, height: number,
   const { interview, wayForward } = renderSuggestions(debrief, style)
   const lines = joinParagraphs([
     verdict,
-    renderNotes(report, style),
+    renderResultNotes(report, style),
     ...renderFindings(debrief, style),
     renderMissedStars(report, style),
     [...interview, ...wayForward],

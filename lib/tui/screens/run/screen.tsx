@@ -1,7 +1,7 @@
 import { Box, useWindowSize } from 'ink'
 import { type ReactNode, useCallback } from 'react'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
-import { hardWrap } from '../../../render/format/text.ts'
+import { hardWrap, wrap } from '../../../render/format/text.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -37,17 +37,23 @@ export const runScreen = defineScreen(runSlot, {
 
 const minTimelineRows = 18
 
+/** `note` stays below every tab. */
 export function RunScreen({
   screen: { run, title, example, isOutdated, answer },
   state,
-}: ScreenProps<RunScreenState>) {
+  note,
+}: ScreenProps<RunScreenState> & { note?: string | undefined }) {
   const theme = useTheme()
   const { columns } = useWindowSize()
   // The mark of an outdated result takes the place of its verdict.
   const status = isOutdated ? '' : formatStatus(run, theme, columns)
+  const noteLines = note === undefined ? [] : wrap(note, columns - 2)
   return (
     <Screen title={title} status={status}>
-      <Display run={run} state={state} isOwn={example === undefined} />
+      <Display run={run} state={state} isOwn={example === undefined} noteRows={noteLines.length} />
+      <Box flexShrink={0} paddingX={1}>
+        <Lines lines={noteLines} />
+      </Box>
       {answer && !run.viewer?.isPlaying && (
         <Box flexShrink={0} paddingX={1}>
           <Lines lines={renderAnswer(answer, { ...theme, width: columns - 2 })} />
@@ -57,7 +63,9 @@ export function RunScreen({
   )
 }
 
-function Display({ run, state, isOwn }: { run: RunState; state: AppState; isOwn: boolean }) {
+type DisplayProps = { run: RunState; state: AppState; isOwn: boolean; noteRows: number }
+
+function Display({ run, state, isOwn, noteRows }: DisplayProps) {
   const { baseFolder, isScreenReader } = state
   const theme = useTheme()
   const { rows } = useWindowSize()
@@ -69,7 +77,7 @@ function Display({ run, state, isOwn }: { run: RunState; state: AppState; isOwn:
       return (
         <>
           <TabBar run={run} />
-          <DebriefView report={display.report} debrief={display.debrief} isOwn={isOwn} />
+          <DebriefView report={display.report} debrief={display.debrief} isOwn={isOwn} noteRows={noteRows} />
         </>
       )
     case 'example':

@@ -7,6 +7,7 @@ import type { Hint } from '../../../course/track/task-text.ts'
 import type { LoadedProblem } from '../../../render/print/task-overview.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { RaceCheckState } from '../../kit/store/race-check.ts'
 import type { TaskProgressSummary } from '../../kit/store/services.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import { type AppState, getScreen } from '../../kit/store/state.ts'
@@ -37,6 +38,8 @@ export type TaskState = {
   regrading?: 'due' | 'running' | 'unseen' | undefined
   /** Why the last save couldn't be graded, unless `run` is that grading. */
   buildError?: { message: string; line?: number | undefined } | undefined
+  /** The last check for data races since the task was opened. It's no part of the learner's progress. */
+  raceCheck?: RaceCheckState | undefined
   /** The learner came back from the result to read the task, so only a save that passes opens the result again. */
   staysOnPage?: boolean
   /** A new value cancels any grading, and makes the watcher forget the changes so far. */

@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { readAttempts } from '../../../../../lib/course/workspace/journal.ts'
-import { go, hasGoToolchain } from '../../../../../lib/runtime/build/go-command.ts'
-import { findExecutable } from '../../../../../lib/runtime/process/find-executable.ts'
+import { go } from '../../../../../lib/runtime/build/go-command.ts'
 import { listProcessTree } from '../../../../../lib/runtime/process/process-tree.ts'
 import { expectUsageError, gradeAsJson, runWorkbench } from '../../../../cli/in-process.ts'
 import {
@@ -15,16 +13,13 @@ import {
   startWorkbench,
   waitForExit,
 } from '../../../../cli/workbench.ts'
-import { readProgram } from '../../../../support/program-files.ts'
+import { correct, exitsAsRealProcess, hasDetector, listNodes, racy, readCommandLine } from './counter.ts'
 
-const correct = readProgram('stdio/counter.go')
-const racy = correct.replace(/^\tmu\.\w+\(\) \/\/.*/gm, '')
 const racingLines = [
   { kind: 'write', line: 23, code: 'handled++' },
   { kind: 'read', line: 35, code: 'reported = handled' },
 ].map((access) => expect.objectContaining(access))
 const echoTest = 'test -w echo --node-count 1 --time-limit 2'
-const hasDetector = (await hasGoToolchain()) && findExecutable('gcc', process.env) !== undefined
 
 it('rejects --race for anything but Go source', async () => {
   const file = programPath('0.1', 'solution.ts')
@@ -67,10 +62,7 @@ describe.skipIf(!hasDetector)('a Go node', { timeout: 400_000 }, () => {
   })
 
   it('gets no verdict if it exits only as a real process', async () => {
-    const source = correct
-      .replace('"os"', '"os"\n\t"runtime"')
-      .replace('func main() {', 'func main() {\n\tif runtime.GOOS != "js" {\n\t\tos.Exit(7)\n\t}')
-    const cwd = createTempDir({ 'main.go': source })
+    const cwd = createTempDir({ 'main.go': exitsAsRealProcess })
     const tested = await runWorkbench(`${echoTest} --bin main.go --race --json`, { cwd })
     expect(JSON.parse(tested.stdout)).toMatchObject({ valid: 'unknown', raceCheck: { kind: 'unfinished' } })
     expect(tested.code).toBe(3)
@@ -98,11 +90,10 @@ describe.skipIf(!hasDetector)('a Go node', { timeout: 400_000 }, () => {
     const cwd = createTempDir({ 'main.go': correct })
     const child = startWorkbench('test -w echo --bin main.go --race'.split(' '), { cwd })
     const exited = waitForExit(child)
-    const isNode = (pid: number) => /^[^\0]*gossip-workbench-\w+\/node\0$/.test(readCommandLine(pid))
     const tree = await vi.waitFor(
       () => {
         const pids = listProcessTree(child.pid as number)
-        expect(pids.filter(isNode)).toHaveLength(3)
+        expect(listNodes(pids)).toHaveLength(3)
         return pids
       },
       { timeout: 300_000 },
@@ -113,11 +104,3 @@ describe.skipIf(!hasDetector)('a Go node', { timeout: 400_000 }, () => {
     await vi.waitFor(() => expect(tree.filter(readCommandLine)).toEqual([]), 20_000)
   })
 })
-
-function readCommandLine(pid: number): string {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8')
-  } catch {
-    return ''
-  }
-}
