@@ -77,11 +77,18 @@ function toAccesses(stacks: Stack[]): RacingAccess[] | undefined {
     const frame = visible[index]
     if (frame === undefined) return []
     const access = { kind, file: frame.file, line: frame.line }
+    if (!isAuthored(frame) && omitsReader(frames)) return []
     if (!isAuthored(frame)) return [{ ...access, libraryFunction: getShortName(frame) }]
     return [{ ...access, ...(callee && { callee: getShortName(callee) }) }]
   })
   return accesses.length > 0 ? accesses : undefined
 }
+
+/**
+ * In a report on a plain `m[key]`, Go leaves out the function that contains it. If that was a handler, only the library's
+ * frames remain, and the library didn't make the access.
+ */
+const omitsReader = (frames: Frame[]): boolean => frames[1]?.name.startsWith('runtime.mapaccess1') === true
 
 /** The compiler inserts these calls, as for a map access, so the author wouldn't recognize them. */
 const isRuntime = ({ name, file }: Frame) => /^(runtime|internal)[./]/.test(name) || !file.endsWith('.go')

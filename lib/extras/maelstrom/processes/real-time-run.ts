@@ -12,7 +12,7 @@ import {
 } from '../../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../../simulator/protocol/parse-line.ts'
 import { getEpochMs } from '../../../simulator/trace/clock.ts'
-import type { Cutoff, RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
+import type { Cutoff, DataRace, RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { LoggedStackTrace, TimedTrace } from '../../../simulator/trace/trace.ts'
 import { isGrowOnly, normalizeRealTimeEvents } from './normalize-events.ts'
@@ -80,6 +80,8 @@ export class RealTimeRun {
   readonly #setupTypes = new Set(['topology'])
   readonly #lateness: number[] = []
   #end: RunEnd | undefined
+  /** A race with only one known line. The run goes on, because a later report may have both. */
+  #partialRace: DataRace | undefined
   #completedRequests = 0
   #scannedEvents = 0
   #startedAt = Number.NaN
@@ -175,6 +177,8 @@ export class RealTimeRun {
   async stop(): Promise<TimedTrace> {
     await Promise.all(this.#processes.map((node) => node.kill()))
     for (const { child } of this.#processes) this.#host.onExit(child.processGroup)
+    if (this.#partialRace && this.#end && this.#end.kind !== 'data-race')
+      this.#end = { kind: 'data-race', at: this.#end.at, race: this.#partialRace }
     const plan = { ...this.#plan, skew: Object.fromEntries(this.#plan.nodes.map((id) => [id, this.#skew])) }
     const events = this.#options.isGraded
       ? normalizeRealTimeEvents(this.#recorder.events, plan, this.#sharedPolls)
@@ -298,8 +302,10 @@ export class RealTimeRun {
         this.#tick()
       },
       onRace: (race) => {
+        if (this.#end !== undefined) return
+        if (race.accesses.length === 1) this.#partialRace ??= race
         // The elapsed time is NaN during startup.
-        this.#end ??= { kind: 'data-race', at: Math.ceil(this.#elapsed()) || 0, race }
+        else this.#end = { kind: 'data-race', at: Math.ceil(this.#elapsed()) || 0, race }
       },
       skipsIdlePolls: this.#options.skipsIdlePolls === true,
     })
