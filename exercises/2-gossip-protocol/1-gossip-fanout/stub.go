@@ -1,77 +1,98 @@
 // Task 2.1: Implement Gossip Fanout with Random Peer Selection
 //
 // Read the task with: npx workbench show 2.1
-// Where it says that the stub supplies a handler, this stub has a TODO.
 // The Go API is documented in ../../.workbench/types/go-api.md.
 package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"log"
+	"maps"
+	"slices"
+	"sync"
 
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
 
+type server struct {
+	node *maelstrom.Node
+
+	// Each message is handled in its own goroutine. mu guards the fields below.
+	mu     sync.Mutex
+	seen   map[int]bool
+	fanout int
+}
+
 func main() {
 	n := maelstrom.NewNode()
-
-	// Each message is handled in its own goroutine, so guard any state that you
-	// declare here with a sync.Mutex.
-
-	// n.ID() and n.NodeIDs() are empty until init arrives, so start any timers
-	// here. The library sends the reply.
-	n.Handle("init", func(msg maelstrom.Message) error {
-		return nil
-	})
-
-	n.Handle("topology", func(msg maelstrom.Message) error {
-		// This task doesn't need the topology.
-		return n.Reply(msg, map[string]any{"type": "topology_ok"})
-	})
-
-	n.Handle("configure", func(msg maelstrom.Message) error {
-		var req struct {
-			Fanout int `json:"fanout"`
-		}
-		if err := json.Unmarshal(msg.Body, &req); err != nil {
-			return err
-		}
-
-		// TODO: apply the request to this node's state.
-		return n.Reply(msg, map[string]any{"type": "configure_ok"})
-	})
-
-	n.Handle("broadcast", func(msg maelstrom.Message) error {
-		var req struct {
-			Message int `json:"message"`
-		}
-		if err := json.Unmarshal(msg.Body, &req); err != nil {
-			return err
-		}
-
-		// TODO: replace the error below with this reply:
-		//	return n.Reply(msg, map[string]any{"type": "broadcast_ok"})
-		return maelstrom.NewRPCError(maelstrom.NotSupported,
-			"Not written yet: handle broadcast.")
-	})
-
-	n.Handle("gossip", func(msg maelstrom.Message) error {
-		// TODO: decode and handle this message from a peer. It needs no reply.
-		return nil
-	})
-
-	n.Handle("read", func(msg maelstrom.Message) error {
-		// TODO: fill in the reply from this node's state.
-		return n.Reply(msg, map[string]any{
-			"type":     "read_ok",
-			"messages": []int{},
-		})
-	})
-
-	// Run fails on a message that has no handler. That includes a peer's reply
-	// to n.Send, so use n.RPC for a message that gets a reply. n.RPC and n.Reply
-	// round integers above 2^53, so send a 64-bit hash as a string.
+	s := &server{node: n, seen: map[int]bool{}, fanout: 2}
+	n.Handle("topology", s.handleTopology)
+	n.Handle("configure", s.handleConfigure)
+	n.Handle("broadcast", s.handleBroadcast)
+	n.Handle("gossip", s.handleGossip)
+	n.Handle("read", s.handleRead)
 	if err := n.Run(); err != nil {
 		log.Fatal(err)
 	}
+}
+
+// Every node can reach every other, so this task doesn't need the topology. The
+// library would exit if the message had no handler.
+func (s *server) handleTopology(msg maelstrom.Message) error {
+	return s.node.Reply(msg, map[string]any{"type": "topology_ok"})
+}
+
+// The fanout is how many peers this node gossips each value to.
+func (s *server) handleConfigure(msg maelstrom.Message) error {
+	var req struct {
+		Fanout int `json:"fanout"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.fanout = req.Fanout
+	s.mu.Unlock()
+	return s.node.Reply(msg, map[string]any{"type": "configure_ok"})
+}
+
+// A client sends a value to broadcast.
+func (s *server) handleBroadcast(msg maelstrom.Message) error {
+	var req struct {
+		Message int `json:"message"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+
+	s.mu.Lock()
+	fanout := s.fanout
+	s.mu.Unlock()
+	return maelstrom.NewRPCError(maelstrom.NotSupported, fmt.Sprintf(
+		"Not written yet: store %d and gossip it to %d random peers.",
+		req.Message, fanout))
+}
+
+// Another node gossips a value to this node. Never pick that node, msg.Src, as
+// one of the peers for this value. To gossip a value, call:
+//
+//	s.node.Send(peer, map[string]any{"type": "gossip", "message": value})
+func (s *server) handleGossip(msg maelstrom.Message) error {
+	var req struct {
+		Message int `json:"message"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+
+	// TODO: handle the value. Don't reply, or the sender will exit.
+	return nil
+}
+
+func (s *server) handleRead(msg maelstrom.Message) error {
+	s.mu.Lock()
+	values := slices.AppendSeq([]int{}, maps.Keys(s.seen))
+	s.mu.Unlock()
+	return s.node.Reply(msg, map[string]any{"type": "read_ok", "messages": values})
 }

@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
     cause:
       'The node probably tries to select `fanout` peers, even when fewer are available. ' +
       'It may pick from an empty array, or loop forever looking for another distinct peer.',
-    fix: 'Select min(fanout, number of candidates) peers. For example, shuffle the candidates and call slice(0, fanout).',
+    fix: 'Select min(fanout, number of candidates) peers. For example, shuffle the candidates and take that many.',
     explainsCrashes: true,
     /** The program failed on a value for which it had too few peers, after relaying another one correctly. */
     *evidence(run) {
@@ -58,7 +58,7 @@ export const mistakes: Mistake[] = [
     title: 'Relayed values sometimes go to one peer too few',
     cause:
       'The node may sample from all its peers and only then skip the sender, or pick an index past the end of its list.',
-    fix: 'Check that you exclude the sender (src) before sampling, and pick only from the peers that remain.',
+    fix: 'Check that you exclude the sender before sampling, and pick only from the peers that remain.',
     reasons: ['too-few-targets'],
     /** Relayed waves are one peer short about as often as the source would be sampled. All other waves are valid. */
     *evidence(run) {
