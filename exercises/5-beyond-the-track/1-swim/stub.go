@@ -1,43 +1,66 @@
 // Task 5.1: Implement SWIM Membership
 //
 // Read the task with: npx workbench show 5.1
-// Where it says that the stub supplies a handler, this stub has a TODO.
 // The Go API is documented in ../../.workbench/types/go-api.md.
 package main
 
 import (
 	"log"
+	"sync"
+	"time"
 
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
 
+type server struct {
+	node *maelstrom.Node
+
+	// Each message is handled in its own goroutine. mu guards the fields below.
+	mu sync.Mutex
+}
+
 func main() {
 	n := maelstrom.NewNode()
-
-	// Each message is handled in its own goroutine, so guard any state that you
-	// declare here with a sync.Mutex.
-
-	// n.ID() and n.NodeIDs() are empty until init arrives, so start any timers
-	// here. The library sends the reply.
-	n.Handle("init", func(msg maelstrom.Message) error {
-		return nil
-	})
-
-	n.Handle("members", func(msg maelstrom.Message) error {
-		// TODO: replace the error below with this reply:
-		//	return n.Reply(msg, map[string]any{
-		//		"type":    "members_ok",
-		//		"members": []map[string]any{},
-		//		// Each item of "members" has "node", "state", and "incarnation".
-		//	})
-		return maelstrom.NewRPCError(maelstrom.NotSupported,
-			"Not written yet: return the membership list.")
-	})
-
-	// Run fails on a message that has no handler. That includes a peer's reply
-	// to n.Send, so use n.RPC for a message that gets a reply. n.RPC and n.Reply
-	// round integers above 2^53, so send a 64-bit hash as a string.
+	s := &server{node: n}
+	n.Handle("init", s.handleInit)
+	n.Handle("members", s.handleMembers)
 	if err := n.Run(); err != nil {
 		log.Fatal(err)
 	}
+}
+
+// The node has no ID until init arrives. The library sends the reply.
+func (s *server) handleInit(msg maelstrom.Message) error {
+	go func() {
+		for range time.Tick(time.Second) {
+			go s.probe()
+		}
+	}()
+	return nil
+}
+
+func (s *server) probe() {
+	// TODO: ping a peer. This node's ID is s.node.ID(), and s.node.NodeIDs()
+	// lists all nodes. You can set a timer with time.AfterFunc(delay, step). The
+	// following lines send a request, and give an error if no reply arrives
+	// within 300 ms:
+	//
+	//	ctx, cancel := context.WithTimeout(context.Background(), 300*time.Millisecond)
+	//	defer cancel()
+	//	reply, err := s.node.SyncRPC(ctx, peer, body)
+	//
+	// Register a handler in main for each type of request that you send.
+}
+
+// Reply with one entry per member, and omit members that this node has dropped.
+// A member's state is "alive" or "suspect". Every node in s.node.NodeIDs()
+// starts as alive with incarnation 0, as in this example:
+//
+//	{
+//	  "type": "members_ok",
+//	  "members": [{"node": "n1", "state": "alive", "incarnation": 0}, …]
+//	}
+func (s *server) handleMembers(msg maelstrom.Message) error {
+	return maelstrom.NewRPCError(maelstrom.NotSupported,
+		"Not written yet: return the membership list.")
 }

@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
     slug: 'no-indirect-ping',
     title: 'A peer is suspected without an indirect ping',
     cause:
-      'One unanswered ping may only mean a broken link. The code that asks other peers may be missing, throw, or find no helpers.',
+      'One unanswered ping may only mean a broken link. The code that asks other peers may be missing, fail, or find no helpers.',
     fix: 'Check that a ping with no ack after 300 ms makes the node ask three other peers to ping that peer.',
     reasons: ['reachable-member-suspected'],
     /** From the blocked ping until a second after the suspicion, the node's timers sent only its periodic pings. */
