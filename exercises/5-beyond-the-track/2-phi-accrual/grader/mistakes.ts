@@ -9,7 +9,7 @@ export const mistakes: Mistake[] = [
       'The elapsed time divided by the mean gap (t / m) gives −ln P, ' +
       'where P is the probability of a gap at least that long. ' +
       'But φ is defined as −log₁₀ P.',
-    fix: 'Divide the result by Math.LN10.',
+    fix: 'Divide the result by ln 10, which is about 2.303.',
     ...matchRuleChange('t / m is not divided by ln 10', { divisor: 1 }),
   },
   {
