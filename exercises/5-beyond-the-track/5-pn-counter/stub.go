@@ -1,67 +1,68 @@
 // Task 5.5: Implement a PN-Counter
 //
 // Read the task with: npx workbench show 5.5
-// Where it says that the stub supplies a handler, this stub has a TODO.
 // The Go API is documented in ../../.workbench/types/go-api.md.
 package main
 
 import (
 	"encoding/json"
 	"log"
-	"math/rand"
+	"math/rand/v2"
+	"sync"
 
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
 
+type server struct {
+	node *maelstrom.Node
+
+	// Each message is handled in its own goroutine. mu guards the fields below.
+	mu sync.Mutex
+}
+
 func main() {
 	n := maelstrom.NewNode()
-
-	// Each message is handled in its own goroutine, so guard any state that you
-	// declare here with a sync.Mutex.
-
-	// n.ID() and n.NodeIDs() are empty until init arrives, so start any timers
-	// here. The library sends the reply.
-	n.Handle("init", func(msg maelstrom.Message) error {
-		return nil
-	})
-
-	n.Handle("add", func(msg maelstrom.Message) error {
-		var req struct {
-			Delta int `json:"delta"`
-		}
-		if err := json.Unmarshal(msg.Body, &req); err != nil {
-			return err
-		}
-
-		// TODO: replace the error below with this reply:
-		//	return n.Reply(msg, map[string]any{"type": "add_ok"})
-		return maelstrom.NewRPCError(maelstrom.NotSupported,
-			"Not written yet: record the delta and make sure that every node counts it once.")
-	})
-
-	n.Handle("read", func(msg maelstrom.Message) error {
-		// TODO: fill in the reply from this node's state.
-		return n.Reply(msg, map[string]any{
-			"type":  "read_ok",
-			"value": 0,
-		})
-	})
-
-	// Run fails on a message that has no handler. That includes a peer's reply
-	// to n.Send, so use n.RPC for a message that gets a reply. n.RPC and n.Reply
-	// round integers above 2^53, so send a 64-bit hash as a string.
+	s := &server{node: n}
+	n.Handle("init", s.handleInit)
+	n.Handle("add", s.handleAdd)
+	n.Handle("read", s.handleRead)
 	if err := n.Run(); err != nil {
 		log.Fatal(err)
 	}
 }
 
+// The node has no ID until init arrives. The library sends the reply.
+func (s *server) handleInit(msg maelstrom.Message) error {
+	// TODO: start your timers here.
+	return nil
+}
+
+// The delta may be negative or zero. Reply with add_ok.
+func (s *server) handleAdd(msg maelstrom.Message) error {
+	var req struct {
+		Delta int64 `json:"delta"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+
+	return maelstrom.NewRPCError(maelstrom.NotSupported,
+		"Not written yet: record the delta "+
+			"and make sure that every node counts it once.")
+}
+
+func (s *server) handleRead(msg maelstrom.Message) error {
+	// TODO: replace 0 with the sum of the adds that this node knows about.
+	return s.node.Reply(msg, map[string]any{"type": "read_ok", "value": 0})
+}
+
 // pickPeers picks count different peers at random, or all of them if there are
 // fewer.
-func pickPeers(n *maelstrom.Node, count int) []string {
+func (s *server) pickPeers(count int) []string {
 	var peers []string
-	ids := n.NodeIDs()
+	ids := s.node.NodeIDs()
 	for _, i := range rand.Perm(len(ids)) {
-		if ids[i] != n.ID() && len(peers) < count {
+		if ids[i] != s.node.ID() && len(peers) < count {
 			peers = append(peers, ids[i])
 		}
 	}
