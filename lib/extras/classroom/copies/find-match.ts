@@ -1,6 +1,8 @@
 import path from 'node:path'
 import { attempt } from 'es-toolkit/util'
+import { getLanguage, type Language } from '../../../common/language.ts'
 import type { Task } from '../../../course/track/task.ts'
+import type { Bundle } from '../../../runtime/program/bundle.ts'
 import { fingerprintCode } from './fingerprint.ts'
 import type { TaskFingerprints } from './shipped-index.ts'
 import type { ShippedMatch } from './shipped-match.ts'
@@ -12,19 +14,22 @@ const maxCodeLength = 512 * 2 ** 10
 const shortProgramSize = 100
 
 /**
- * Finds the shipped program that a submission's bundled JavaScript matches best, if any is close. It measures the share
+ * Finds the shipped program in the same language that a submission matches best, if any is close. It measures the share
  * of the shipped program, so padding a copy doesn't hide it. Other tasks' programs count too, because one program can
  * pass several tasks. Returns undefined for code that can't be compared.
  */
 export function findShippedMatch(
-  code: string,
+  bundle: Bundle,
   task: Task,
   index: TaskFingerprints[],
 ): ShippedMatch | undefined {
-  const submitted = fingerprintSubmission(code)
-  const own = index.find(({ folder }) => task.folder.endsWith(path.join(path.sep, folder)))
+  const language = getLanguage(bundle.file)
+  const code = bundle.kind === 'go' ? bundle.sources.map(({ text }) => text).join('\n') : bundle.code
+  const submitted = fingerprintSubmission(code, language)
+  const entries = index.filter((entry) => entry.language === language)
+  const own = entries.find(({ folder }) => task.folder.endsWith(path.join(path.sep, folder)))
   const supplied = new Set(own?.supplied)
-  const matches = index.flatMap((entry) =>
+  const matches = entries.flatMap((entry) =>
     entry.programs.flatMap(({ file, fingerprints }) => {
       const distinctive = fingerprints.filter((hash) => !supplied.has(hash))
       const shared = distinctive.filter((hash) => submitted.has(hash)).length
@@ -46,8 +51,8 @@ function isClose(percent: number, size: number, isSameTask: boolean): boolean {
   return percent >= 75
 }
 
-function fingerprintSubmission(code: string): Set<number> {
+function fingerprintSubmission(code: string, language: Language): Set<number> {
   if (code.length > maxCodeLength) return new Set()
   // V8 runs some programs that acorn can't parse, and those still get their grade.
-  return attempt(() => fingerprintCode(code))[1] ?? new Set()
+  return attempt(() => fingerprintCode(code, language))[1] ?? new Set()
 }

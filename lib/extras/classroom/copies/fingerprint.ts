@@ -1,20 +1,22 @@
 import { WinnowFilter } from '@dodona/dolos-core'
 import type { AnyNode } from 'acorn'
+import type { Language } from '../../../common/language.ts'
 import { parseBundle } from '../../../runtime/program/parse-bundle.ts'
 import { listChildren } from '../../../runtime/program/syntax-tree.ts'
+import { listGoSequences } from './go-tokens.ts'
 
 /** About one statement. Shorter sequences appear in every program. */
 const tokensPerFingerprint = 12
 
 /**
- * Hashes every short sequence of syntax nodes in a JavaScript program. Names, constants, comments, layout and the order
- * of functions don't affect the result. Throws if acorn can't parse the code, or if it's nested too deeply.
+ * Hashes every short sequence of tokens in a JavaScript or Go program. Names, constants, comments, layout and the order
+ * of functions don't affect the result. Throws if acorn can't parse the JavaScript, or if it's nested too deeply.
  */
-export function fingerprintCode(code: string): Set<number> {
-  const program = parseBundle(code)
+export function fingerprintCode(code: string, language: Language): Set<number> {
+  const sequences = language === 'go' ? listGoSequences(code) : listTokenSequences(parseBundle(code))
   // A window of one keeps every hash, because these programs are too short to sample.
   const filter = new WinnowFilter(tokensPerFingerprint, 1)
-  const fingerprints = listTokenSequences(program).flatMap((tokens) => filter.fingerprints(tokens))
+  const fingerprints = sequences.flatMap((tokens) => filter.fingerprints(tokens))
   return new Set(fingerprints.map(({ hash }) => hash))
 }
 

@@ -12,6 +12,7 @@ import type { Task } from '../../../../lib/course/track/task.ts'
 import { findShippedMatch } from '../../../../lib/extras/classroom/copies/find-match.ts'
 import { readShippedIndex } from '../../../../lib/extras/classroom/copies/shipped-index.ts'
 import { bundleProgram } from '../../../../lib/runtime/kinds/bundle.ts'
+import type { Bundle } from '../../../../lib/runtime/program/bundle.ts'
 import { readProgram } from '../../../support/program-files.ts'
 
 const root = findPackageRoot()
@@ -27,7 +28,7 @@ async function findMatch(source: string, task: Task, shipped = index) {
   writeFileSync(file, source)
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') throw new Error(bundled.error.message)
-  return findShippedMatch(bundled.bundle.code, task, shipped)
+  return findShippedMatch(bundled.bundle, task, shipped)
 }
 
 const stripTypesAndComments = (source: string) => transformSync(source, { loader: 'ts' }).code
@@ -103,5 +104,6 @@ it("flags variants, but doesn't take a different design for the solution", async
 })
 
 it("doesn't throw on code that's nested too deeply to parse", () => {
-  expect(findShippedMatch('['.repeat(1e5) + ']'.repeat(1e5), getTask('1.1'), index)).toBeUndefined()
+  const bundle = { kind: 'node-api', file: 'a.js', code: '['.repeat(1e5) + ']'.repeat(1e5) } as Bundle
+  expect(findShippedMatch(bundle, getTask('1.1'), index)).toBeUndefined()
 })

@@ -41,8 +41,8 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
     bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
   })
   const match =
-    bundled.kind === 'built' && !isGoFile(file)
-      ? findShippedMatch(bundled.bundle.code, task, readShippedIndex(findPackageRoot()))
+    bundled.kind === 'built'
+      ? findShippedMatch(bundled.bundle, task, readShippedIndex(findPackageRoot()))
       : undefined
   return { kind: 'graded', report, section, match, inputs: [...inputs] }
 }
