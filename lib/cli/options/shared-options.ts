@@ -1,5 +1,6 @@
 // The options that several commands accept. An option of a single command is in that command's command.ts.
 
+import { languages } from '../../common/language.ts'
 import { maxSeed } from '../../course/track/default-seed.ts'
 
 /** 1,000 times the largest cluster that the formulas were tested with. */
@@ -11,6 +12,12 @@ export const file = {
   help: "use this .ts, .js or .go file instead of the task's program",
 } as const
 export const json = { flags: '--json', help: 'print JSON' } as const
+export const lang = {
+  flags: '--lang <language>',
+  aliases: ['--language'],
+  help: "show this language instead of your program's",
+  choices: languages,
+} as const
 export const logs = { flags: '--logs', help: "print your program's console output" } as const
 export const loss = {
   flags: '--loss <p>',

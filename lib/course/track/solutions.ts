@@ -35,11 +35,15 @@ export type SolutionDesign = { name: string; file: string; summary: string; sour
 /** With the longest name beside it, a summary fits in one row of 80 columns. */
 export const maxSummaryLength = 54
 
-/** The solution, then its variants, starting with the one for the stars. A variant's summary is the comment on its first line. */
-export function readDesigns(task: Task): [SolutionDesign, ...SolutionDesign[]] {
+/**
+ * The solution in `language`, then its variants, starting with the one for the stars. Variants are never in Go. A
+ * variant's summary is the comment on its first line.
+ */
+export function readDesigns(task: Task, language: Language = 'ts'): [SolutionDesign, ...SolutionDesign[]] {
+  const summary = language === 'go' ? "The lesson's design, and the only one in Go." : "The lesson's design."
   const stars = starsFile(task)
   const variants = listPrograms(task, 'variants').sort((a, b) => Number(b === stars) - Number(a === stars))
-  return [{ ...readDesign(solutionFile(task)), summary: "The lesson's design." }, ...variants.map(readDesign)]
+  return [{ ...readDesign(solutionFile(task, language)), summary }, ...variants.map(readDesign)]
 }
 
 export function readDesign(file: string): SolutionDesign {

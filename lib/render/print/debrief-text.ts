@@ -1,3 +1,4 @@
+import { isGoFile } from '../../common/language.ts'
 import { localizeCommands } from '../../course/launcher.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import type { Debrief } from '../../rules/grader/lesson.ts'
@@ -101,11 +102,12 @@ function renderLinks(
   const hasMissedStar = listMissedStars(report).some(({ status }) => status === 'failed')
   const hint = hasMissedStar ? link('Star hint', `hint ${task}`) : []
   const solutions = link('Solutions', `solution ${task}`)
+  const challengeNote = isGoFile(report.file) ? 'Its program is in TypeScript.' : undefined
   const interview = `interview --task ${task}`
   return {
     full: [
       ...hint,
-      ...(challenge ? link('Challenge', `play ${task} --challenge`) : []),
+      ...(challenge ? link('Challenge', `play ${task} --challenge`, challengeNote) : []),
       ...solutions,
       ...(question === '' ? [] : link('Interview', interview, question)),
       ...(isComparable ? link('Compare', 'compare --mine') : []),

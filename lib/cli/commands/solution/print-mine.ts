@@ -38,7 +38,7 @@ export function printMine(task: Task, path: string | undefined, context: CliCont
   const text = chosen.text.replace(/\n$/, '')
   // A file or a pipe gets the text as it is, with its tabs and line ends.
   if (context.height === Infinity) context.printRaw(text)
-  else context.print(highlightCode(text.replace(/\r$/gm, ''), 'ts', context.style.paint))
+  else context.print(highlightCode(text.replace(/\r$/gm, ''), getLanguage(chosen.path), context.style.paint))
   const [, ...others] = paths
   if (path === undefined && others.length > 0)
     context.notify(

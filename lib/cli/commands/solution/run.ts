@@ -1,14 +1,16 @@
 import { parse, relative } from 'node:path'
+import { getLanguage, isGoFile } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { readDesigns, type SolutionDesign } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
+import { findTaskLanguage } from '../../../course/workspace/current-program.ts'
 import { appendEntry } from '../../../course/workspace/journal.ts'
 import { findLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { highlightCode } from '../../../render/format/highlight.ts'
-import { formatDesignRows } from '../../../render/wording/design-rows.ts'
+import { formatDesignRows, labelDesign } from '../../../render/wording/design-rows.ts'
 import type { SolutionInvocation } from './command.ts'
 import { printMine } from './print-mine.ts'
 
@@ -29,20 +31,25 @@ export async function run({
       'not-passed',
       `You haven't passed ${task.number} yet. Try \`npx workbench hint ${task.number}\`, or add --spoil to see the solution anyway.`,
     )
-  const designs = readDesigns(task)
+  const language = options.lang ?? findTaskLanguage(learner?.workspace, task)
+  const designs = readDesigns(task, language)
   const chosen = designName === undefined ? designs[0] : findDesign(task, designs, designName)
   const others = designs.filter((design) => design !== chosen)
-  for (const [index, { file, source }] of [chosen, ...(options.variants ? others : [])].entries()) {
+  for (const [index, design] of [chosen, ...(options.variants ? others : [])].entries()) {
     if (index > 0) context.print('')
-    const program = `${formatHeader(task, relative(findPackageRoot(), file))}\n\n${source.trimEnd()}`
-    context.print(highlightCode(program, 'ts', context.style.paint))
+    const { file, source } = design
+    const label = labelDesign(relative(findPackageRoot(), file), design, language)
+    const program = `${formatHeader(task, label)}\n\n${source.trimEnd()}`
+    context.print(highlightCode(program, getLanguage(file), context.style.paint))
   }
   const [example] = others
   if (example && !options.variants) {
     // This goes to stderr, so that redirected output is only the program.
-    const command = `npx workbench solution ${task.number} ${example.name}${passed ? '' : ' --spoil'}`
+    const flags = `${passed ? '' : ' --spoil'}${options.lang ? ` --lang ${options.lang}` : ''}`
+    const command = `npx workbench solution ${task.number} ${example.name}${flags}`
+    const heading = isGoFile(chosen.file) ? 'Other designs, in TypeScript or JavaScript:' : 'Other designs:'
     const rows = formatDesignRows(others).map((row) => `  ${row}`)
-    context.notify(['', 'Other designs:', ...rows, `Read one: ${command}`].join('\n'))
+    context.notify(['', heading, ...rows, `Read one: ${command}`].join('\n'))
   }
   if (learner !== undefined) {
     appendEntry(learner.workspace, { kind: 'solution', task: task.number, at: context.date() })

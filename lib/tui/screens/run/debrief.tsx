@@ -1,4 +1,5 @@
 import { Box, useIsScreenReaderEnabled, useWindowSize } from 'ink'
+import { isGoFile } from '../../../common/language.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import {
   joinParagraphs,
@@ -52,7 +53,7 @@ function layOutDebrief({ report, debrief, isOwn }: DebriefProps, height: number,
     return { top: [], scrolled: joinParagraphs([note, ...renderFindings(debrief, style)]), bottom: [] }
   }
   const verdict = renderVerdict(report, style)
-  const { interview, wayForward } = renderSuggestions(debrief, style)
+  const { interview, wayForward } = renderSuggestions(report, debrief, style)
   const lines = joinParagraphs([
     verdict,
     renderResultNotes(report, style),
@@ -84,6 +85,7 @@ function renderMissedStars(report: Report, style: RenderOptions): string[] {
 }
 
 function renderSuggestions(
+  { file }: Report,
   { findings, challenge, question, isComparable, completesTrack, next }: Debrief,
   { width, paint }: RenderOptions,
 ) {
@@ -95,7 +97,7 @@ function renderSuggestions(
     makeNonBreaking(`${paint('title', key)}  ${paint('strong', label)}`)
   const detours = [
     renderKey('o', 'Solutions'),
-    ...(challenge ? [renderKey('a', 'Challenge')] : []),
+    ...(challenge ? [renderKey('a', isGoFile(file) ? 'Challenge (in TypeScript)' : 'Challenge')] : []),
     ...(hasDemo ? [renderKey('l', 'Lost write demo')] : []),
     ...(isComparable && !completesTrack ? [renderKey('c', 'Compare your programs')] : []),
   ]

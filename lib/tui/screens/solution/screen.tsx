@@ -1,11 +1,12 @@
 import { basename } from 'node:path'
 import { Box } from 'ink'
 import { useCallback } from 'react'
+import { getLanguage, type Language } from '../../../common/language.ts'
 import { highlightCode } from '../../../render/format/highlight.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { hardWrap, measureWidth, sanitize } from '../../../render/format/text.ts'
 import { renderTaskHeading } from '../../../render/print/task-overview.ts'
-import { formatDesignRows } from '../../../render/wording/design-rows.ts'
+import { formatDesignRows, labelDesign } from '../../../render/wording/design-rows.ts'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { ChoiceList } from '../../kit/components/select-list.tsx'
@@ -28,7 +29,9 @@ const codeWidth = 80
 const gap = 2
 
 function SolutionScreen({ screen: { own, designs, index }, state }: ScreenProps<SolutionState>) {
-  const { file, source } = designs[index] ?? designs[0]
+  const design = designs[index] ?? designs[0]
+  // The first design is in the learner's language.
+  const language = getLanguage(designs[0].file)
   const { number, title } = getOpenTask(state).task
   const { columns } = state.size
   const isSplit = columns >= 2 * codeWidth + gap && !state.isScreenReader
@@ -38,22 +41,36 @@ function SolutionScreen({ screen: { own, designs, index }, state }: ScreenProps<
         <ChoiceList items={formatDesignRows(designs)} selected={index} />
       </Box>
       <Box flexGrow={1} flexBasis={0} columnGap={gap}>
-        {isSplit && <SourcePane title="Your program" source={own} width={columns - gap - codeWidth} />}
-        <SourcePane title={basename(file)} source={source} width={isSplit ? codeWidth : columns} />
+        {isSplit && (
+          <SourcePane
+            title="Your program"
+            source={own}
+            language={language}
+            width={columns - gap - codeWidth}
+          />
+        )}
+        <SourcePane
+          title={labelDesign(basename(design.file), design, language)}
+          source={design.source}
+          language={getLanguage(design.file)}
+          width={isSplit ? codeWidth : columns}
+        />
       </Box>
     </Screen>
   )
 }
 
+type SourcePaneProps = { title: string; source: string; language: Language; width: number }
+
 /** A border or line numbers would make the code wrap in an 80-column window. */
-function SourcePane({ title, source, width }: { title: string; source: string; width: number }) {
+function SourcePane({ title, source, language, width }: SourcePaneProps) {
   const theme = useTheme()
   const render = useCallback(
     ({ width, paint }: RenderOptions) =>
-      highlightCode(sanitize(source).trimEnd(), 'ts', paint)
+      highlightCode(sanitize(source).trimEnd(), language, paint)
         .split('\n')
         .flatMap((line) => (measureWidth(line) > width ? hardWrap(line, width) : line)),
-    [source],
+    [source, language],
   )
   return (
     <Box flexDirection="column" width={width}>

@@ -90,6 +90,19 @@ it('pages through a solution with Enter, and then returns to the debrief', async
   expect(await press('enter')).toContain('[Debrief]')
 })
 
+it('tells a Go learner which programs are not in Go', async () => {
+  const revealSolution: TuiServices['revealSolution'] = (task) => {
+    const {
+      own,
+      designs: [solution, ...variants],
+    } = fakeServices().revealSolution(task)
+    return { own, designs: [{ ...solution, file: 'solution.go' }, ...variants] }
+  }
+  const { press } = await renderPass({}, { revealSolution })
+  expect(await press('o')).not.toContain('(in ')
+  expect(await press('tab')).toContain('tree.js (in JavaScript)')
+})
+
 it('offers a key for its demo, which returns to the debrief', async () => {
   assert(debrief.findings.kind === 'measured')
   const { press } = await renderPass({ findings: { ...debrief.findings, demo: 'lost-write' } })
