@@ -4,8 +4,9 @@ import { mkdir, readdir, symlink } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { allTasks } from '../../lib/course/track/load.ts'
 import { workspaceFiles } from '../../lib/course/workspace/templates.ts'
-import { createTempDir, programPath, version } from '../cli/workbench.ts'
+import { createTempDir, programPath, track, version } from '../cli/workbench.ts'
 import { addFiles } from '../course/track/exercises.ts'
 import { isWindows } from '../support/platform.ts'
 import { readCodeBlock } from './docs.ts'
@@ -66,6 +67,20 @@ describe('the installed package', () => {
     expect(await readdir(packagePath('exercises', task, 'grader'))).toEqual(['task.json'])
     expect(await readdir(packagePath('solutions', task))).toContain('solution.ts')
     expect(await readdir(packagePath('dist', 'exercises', task, 'grader'))).toEqual(['grader.js'])
+  })
+
+  it("prints every task's Go solution, and a top mistake in Go", async () => {
+    const print = async (...args: string[]) =>
+      (
+        await run(process.execPath, [packagePath('dist', 'workbench.js'), ...args, '--lang', 'go'], {
+          cwd: folder,
+        })
+      ).stdout
+    for (const { number } of allTasks(track))
+      expect(await print('solution', number, '--spoil')).toContain(
+        readFileSync(programPath(number, 'solution.go'), 'utf8'),
+      )
+    expect(await print('mistakes', 'no-dedup')).toContain('if !s.seen[req.Message] {')
   })
 
   it('includes no source maps', async () => {

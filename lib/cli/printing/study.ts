@@ -1,8 +1,11 @@
-import { UserError } from '../../common/user-error.ts'
+import type { Language } from '../../common/language.ts'
+import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import { loadTrack, type Track } from '../../course/track/load.ts'
 import { requireTasks } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
+import { findTaskLanguage } from '../../course/workspace/current-program.ts'
+import { locateWorkspace } from '../../course/workspace/find.ts'
 import type { StudyRenderOptions } from '../../render/study/study-entries.ts'
 import type { Invocation } from '../options/definition.ts'
 import type { CliContext } from '../process/context.ts'
@@ -26,6 +29,17 @@ export function resolveStudyScope(
   const name = startsWithTask ? args[0] : options.task
   const tasks = name === undefined ? undefined : requireTasks(track, name, context.cwd)
   return { root, track, tasks, words: startsWithTask ? args.slice(1) : args }
+}
+
+/** Finds the language to show for a task: that of --lang, or else that of the task's current program. */
+export function createLanguageFinder({
+  options: { lang },
+  context,
+}: Invocation<{ lang?: Language }>): (task: Task) => Language {
+  if (lang !== undefined) return () => lang
+  // The study material needs no workspace, so one that can't be chosen doesn't block it.
+  const workspace = ignoreUserError(() => locateWorkspace(context.cwd))
+  return (task) => findTaskLanguage(workspace, task)
 }
 
 export const taskNumberPattern = /^\d+\.\d+$/

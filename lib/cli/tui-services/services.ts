@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { getLanguage } from '../../common/language.ts'
+import { getLanguage, type Language } from '../../common/language.ts'
 import { loadConcepts } from '../../course/study/concepts.ts'
 import { loadInterviewQuestions } from '../../course/study/interview.ts'
 import { loadKeyMistakes } from '../../course/study/key-mistakes.ts'
@@ -11,6 +11,7 @@ import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { readDesigns } from '../../course/track/solutions.ts'
 import { listStubVersions } from '../../course/track/stubs.ts'
+import type { Task } from '../../course/track/task.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
 import { chooseLanguage } from '../../course/workspace/choose-language.ts'
@@ -100,7 +101,7 @@ export function createServices(
     revealSolution(task) {
       const solution = {
         own: readFileSync(findProgramFile(workspace, task), 'utf8'),
-        designs: readDesigns(task),
+        designs: readDesigns(task, findTaskLanguage(workspace, task)),
       }
       appendEntry(workspace, { kind: 'solution', task: task.number, at: date() })
       return solution
@@ -211,13 +212,14 @@ function createStudyServices({ context, track, workspace, getSandbox }: ServiceS
     async studyTexts() {
       const root = findPackageRoot()
       const { loadKnownMistakes } = await import('../../rules/grader/known-mistakes.ts')
+      const findLanguage = (task: Task): Language => findTaskLanguage(workspace, task)
       return {
         interview: loadInterviewQuestions(root, track),
-        mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
+        mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track), findLanguage),
         concepts: loadConcepts(root, track),
         comparisons: await loadComparisons(root),
         reading: loadReadingList(root, track),
-        prerequisites: [...loadPrerequisites(root, track), { order: allTasks(track) }],
+        prerequisites: [...loadPrerequisites(root, track, findLanguage), { order: allTasks(track) }],
       }
     },
     readPracticeHistory: () => readPracticeHistory(workspace),

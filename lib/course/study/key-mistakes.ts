@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { type Language, languages } from '../../common/language.ts'
 import { ContentError } from '../track/content-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { solutionsFolder } from '../track/solutions.ts'
@@ -28,10 +29,12 @@ export function loadKeyMistakes(root: string, track: Track): KeyMistake[] {
     const numbers = parseTaskNumbers(requireFragment(fields, 'tasks'), track)
     const repair = fields.get('repair')?.text ?? title
     for (const task of allTasks(track).filter(({ number }) => numbers.includes(number))) {
-      if (!existsSync(mistakeFile(task, title)))
-        throw new ContentError(location, `task ${task.number} has no mistakes/${title}.ts.`)
-      if (!existsSync(repairedFile(task, repair)))
-        throw new ContentError(location, `task ${task.number} has no repairs/${repair}.ts.`)
+      for (const language of languages) {
+        if (!existsSync(mistakeFile(task, title, language)))
+          throw new ContentError(location, `task ${task.number} has no mistakes/${title}.${language}.`)
+        if (!existsSync(repairedFile(task, repair, language)))
+          throw new ContentError(location, `task ${task.number} has no repairs/${repair}.${language}.`)
+      }
     }
     if (text.text === '') throw new ContentError(location, `explain why "${title}" matters.`)
     return {
@@ -44,11 +47,11 @@ export function loadKeyMistakes(root: string, track: Track): KeyMistake[] {
 }
 
 /** The path of one of our repairs of an example program. */
-export function repairedFile(task: Task, name: string): string {
-  return path.join(solutionsFolder(task), 'repairs', `${name}.ts`)
+export function repairedFile(task: Task, name: string, language: Language = 'ts'): string {
+  return path.join(solutionsFolder(task), 'repairs', `${name}.${language}`)
 }
 
-/** The path of the example program that demonstrates a mistake. */
-export function mistakeFile(task: Task, slug: string): string {
-  return path.join(solutionsFolder(task), 'mistakes', `${slug}.ts`)
+/** The path of the example program that demonstrates a mistake. Only a key mistake has one in Go. */
+export function mistakeFile(task: Task, slug: string, language: Language = 'ts'): string {
+  return path.join(solutionsFolder(task), 'mistakes', `${slug}.${language}`)
 }

@@ -21,9 +21,9 @@ function findHunks(buggy: string, repaired: string, context: number): DiffHunk[]
   return hunks.map(({ lines }) =>
     lines.flatMap((line) => {
       const kind = kindsByPrefix[line.charAt(0)]
-      return kind ? { kind, code: line.slice(1).trimEnd() } : []
+      return kind ? { kind, code: line.slice(1).trimEnd().replaceAll('\t', '  ') } : []
     }),
   )
 }
 
-const stripHeader = (source: string) => source.replace(/^\/\*\*.*?\*\/\s*/s, '')
+const stripHeader = (source: string) => source.replace(/^(\/\*\*.*?\*\/|\/\/[^\n]*)\s*/s, '')

@@ -17,6 +17,7 @@ export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions):
       style,
     ),
     ...(diff ? wrap(`The code below shows how to solve task ${task.number}.`, style.width) : []),
+    ...renderLanguageNote(mistake, style),
     ...(mistake.hasChallenge
       ? renderSuggestedCommand(
           'Break it first:',
@@ -31,6 +32,11 @@ export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions):
     '',
     ...renderSuggestedCommand('See it fail:', `${formatMistakeCommand(slug)} --run`, style),
   ]
+}
+
+function renderLanguageNote({ language, hasChallenge }: KnownMistake, { width }: RenderOptions): string[] {
+  if (language === 'ts') return []
+  return wrap(`The example that you can run${hasChallenge ? ' or break' : ''} is in TypeScript.`, width)
 }
 
 export function renderCauseAndFix({ cause, fix }: KnownMistake, { width, paint }: RenderOptions): string[] {
@@ -110,12 +116,13 @@ const slugWidth = 20
 
 /** Printed above the report for a mistake's example program. */
 export function renderExampleNotice(
-  { task, slug, title, program }: KnownMistake,
+  { task, slug, title, language, program }: KnownMistake,
   { width, paint }: RenderOptions,
 ): string[] {
+  const example = language === 'go' ? 'a TypeScript example' : 'an example'
   return [
     ...wrap(
-      `This is not your program, but an example for task ${task.number} that makes the mistake "${title}" (${slug}):`,
+      `This is not your program, but ${example} for task ${task.number} that makes the mistake "${title}" (${slug}):`,
       width,
     ),
     `  ${paint('accent', program)}`,

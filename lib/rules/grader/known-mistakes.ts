@@ -1,3 +1,4 @@
+import type { Language } from '../../common/language.ts'
 import { readCourseFile } from '../../course/installation/build-guard.ts'
 import { type KeyMistake, mistakeFile, repairedFile } from '../../course/study/key-mistakes.ts'
 import { type DiffHunk, diffPrograms } from '../../course/study/program-diff.ts'
@@ -11,13 +12,15 @@ export type KnownMistake = Pick<Mistake, 'slug' | 'title' | 'cause' | 'fix'> & {
   task: Task
   /** The numbers of all tasks whose graders detect it. A mistake about unusual data is listed only under `task`. */
   tasks: string[]
-  /** Absolute path of an example program that makes this mistake. */
+  /** The learner's language for `task`. */
+  language: Language
+  /** Absolute path of an example program that makes this mistake. It's always in TypeScript. */
   program: string
   /** Set if the task has a challenge with the same slug, on that program. */
   hasChallenge?: true
   /** Why it matters, in Markdown. Only set for the track's key mistakes. */
   whyItMatters?: string
-  /** The changes that repair `program`. Only set for the track's key mistakes. */
+  /** The changes that repair the example, in `language`. Only set for the track's key mistakes. */
   diff?: DiffHunk[]
 }
 
@@ -26,6 +29,7 @@ export async function loadKnownMistakes(
   root: string,
   tasks: readonly Task[],
   keyMistakes: readonly KeyMistake[],
+  findLanguage: (task: Task) => Language = () => 'ts',
 ): Promise<KnownMistake[]> {
   const graders = await Promise.all(
     tasks.map(async (task) => ({ task, grader: await loadGrader(root, task) })),
@@ -39,6 +43,7 @@ export async function loadKnownMistakes(
       if (exampleTask !== task.number) return []
       const keyMistake = keyMistakes.find((entry) => entry.slug === slug)
       const detecting = findTasks(slug)
+      const language = findLanguage(task)
       const mistake = {
         task,
         tasks: detecting.length > 0 ? detecting : [task.number],
@@ -46,6 +51,7 @@ export async function loadKnownMistakes(
         title,
         cause,
         fix,
+        language,
         program: mistakeFile(task, slug),
         ...(grader.challenges?.some((challenge) => challenge.slug === slug) && {
           hasChallenge: true as const,
@@ -53,7 +59,10 @@ export async function loadKnownMistakes(
       }
       if (keyMistake === undefined) return mistake
       const { whyItMatters, repair } = keyMistake
-      const diff = diffPrograms(readCourseFile(mistake.program), readCourseFile(repairedFile(task, repair)))
+      const diff = diffPrograms(
+        readCourseFile(mistakeFile(task, slug, language)),
+        readCourseFile(repairedFile(task, repair, language)),
+      )
       return { ...mistake, whyItMatters, diff }
     }),
   )

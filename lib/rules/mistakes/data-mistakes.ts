@@ -21,7 +21,8 @@ export const dataMistakes = {
     slug: 'drops-falsy-values',
     title: 'A falsy value is mishandled',
     cause:
-      'The usual reason is a truthiness test, such as "if (value)" or "value || …", which rejects 0, "", false and null.',
+      'The usual reason is a truthiness test, such as "if (value)" or "value || …", which rejects 0, "", false and null. ' +
+      'In Go, it\'s an "omitempty" tag.',
     fix: '`if (value)`, `||` and encoders that omit empty fields take this value for missing. Test for presence instead.',
     exampleTask: '0.1',
   },

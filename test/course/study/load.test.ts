@@ -211,8 +211,10 @@ Talkers.
 
 describe('loadKeyMistakes', () => {
   const text = '## gossips-alone\n- Tasks: 1.1\n\nIt costs.\n'
-  const example = { 'solutions/1-rumors/1-first-word/mistakes/gossips-alone.ts': '' }
-  const repair = { 'solutions/1-rumors/1-first-word/repairs/gossips-alone.ts': '' }
+  const createFiles = (...names: string[]) =>
+    Object.fromEntries(names.map((name) => [`solutions/1-rumors/1-first-word/${name}`, '']))
+  const example = createFiles('mistakes/gossips-alone.ts', 'mistakes/gossips-alone.go')
+  const repair = createFiles('repairs/gossips-alone.ts', 'repairs/gossips-alone.go')
   const program = { ...example, ...repair }
 
   it('loads a mistake and its explanation', () => {
@@ -224,6 +226,12 @@ describe('loadKeyMistakes', () => {
   it.each([
     ['an example program', text, repair, 'no mistakes/'],
     ['a repair', text, example, 'no repairs/'],
+    [
+      'a repair in Go',
+      text,
+      { ...example, ...createFiles('repairs/gossips-alone.ts') },
+      'no repairs/gossips-alone.go',
+    ],
     ['an explanation', text.replace('It costs.', ''), program, 'explain why'],
   ])('rejects a mistake without %s', (_, invalid, files, problem) => {
     const load = () => loadFixture(loadKeyMistakes, 'mistakes.md', invalid, files)

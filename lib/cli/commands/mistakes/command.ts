@@ -1,5 +1,5 @@
 import type { CliCommand, InvocationOf } from '../../options/definition.ts'
-import { all, json, seed, task } from '../../options/shared-options.ts'
+import { all, json, lang, seed, task } from '../../options/shared-options.ts'
 
 export const mistakesCommand = {
   name: 'mistakes',
@@ -21,6 +21,7 @@ export const mistakesCommand = {
     task,
     all: { ...all, help: 'list every mistake' },
     run: { flags: '--run', help: 'grade an example program with this mistake' },
+    lang,
     seed,
     json,
   },

@@ -18,6 +18,7 @@ import { gradeSubmission } from '../../../submission/grade-submission.ts'
 import { saveRuns } from '../../../submission/saved-runs.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import {
+  createLanguageFinder,
   describeScope,
   filterByTask,
   loadStudyStyle,
@@ -34,7 +35,12 @@ export async function run(invocation: MistakesInvocation): Promise<number> {
   const scope = resolveStudyScope(invocation, taskNumberPattern)
   const { root, track, tasks, words } = scope
   if (words.length > 1) throw new UserError('one-mistake', 'Specify one mistake. A task goes before it.')
-  const catalog = await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track))
+  const catalog = await loadKnownMistakes(
+    root,
+    allTasks(track),
+    loadKeyMistakes(root, track),
+    createLanguageFinder(invocation),
+  )
   const all = filterByTask(catalog, scope)
   const top = catalog.filter(({ whyItMatters }) => whyItMatters !== undefined)
   const slug = top[Number(words[0]) - 1]?.slug ?? words[0]

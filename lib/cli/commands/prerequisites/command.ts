@@ -1,5 +1,5 @@
 import type { CliCommand, InvocationOf } from '../../options/definition.ts'
-import { json, task } from '../../options/shared-options.ts'
+import { json, lang, task } from '../../options/shared-options.ts'
 
 export const prerequisitesCommand = {
   name: 'prerequisites',
@@ -13,7 +13,7 @@ export const prerequisitesCommand = {
   description:
     'Lists the background topics for the course, with advice on whether and how to study each one. ' +
     'Also shows how the tasks build on each other.',
-  options: { task, json },
+  options: { task, lang, json },
 } as const satisfies CliCommand
 
 export type PrerequisitesInvocation = InvocationOf<typeof prerequisitesCommand>

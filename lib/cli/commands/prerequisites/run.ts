@@ -4,7 +4,7 @@ import { allTasks, type Track } from '../../../course/track/load.ts'
 import { isOptional, type Task } from '../../../course/track/task.ts'
 import { renderPrerequisite } from '../../../render/study/study-entries.ts'
 import { renderDependencies, renderTaskOrder } from '../../../render/study/task-order-text.ts'
-import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
+import { createLanguageFinder, filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
 import type { PrerequisitesInvocation } from './command.ts'
 
 export async function run(invocation: PrerequisitesInvocation): Promise<number> {
@@ -12,7 +12,7 @@ export async function run(invocation: PrerequisitesInvocation): Promise<number> 
   const { style, print } = context
   const scope = resolveStudyScope(invocation)
   const { root, track } = scope
-  const prerequisites = filterByTask(loadPrerequisites(root, track), scope)
+  const prerequisites = filterByTask(loadPrerequisites(root, track, createLanguageFinder(invocation)), scope)
   if (options.json) {
     const tasks = (scope.tasks ?? allTasks(track)).map((entry) => taskToJson(entry, track))
     context.printJson({ prerequisites, tasks })

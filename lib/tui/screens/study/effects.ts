@@ -1,3 +1,4 @@
+import type { StudyTexts } from '../../kit/store/services.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
 import { taskSlot } from '../task/state.ts'
 import { isComparison, type StudyTab } from './items.ts'
@@ -7,19 +8,18 @@ export function loadStudy({ tab }: { tab: StudyTab }, { services, open, getState
   const task = taskSlot.find(getState())
   const last = studySlot.find(getState()) ?? studySlot.findClosed(getState())
   const isSwitchingTabs = studySlot.isOnTop(getState())
-  return open('Loading the study material.', async () =>
-    studySlot.push(
-      openStudy(
-        last?.texts ?? (await services.studyTexts()),
-        services.readPracticeHistory(),
-        tab,
-        task,
-        last,
-      ),
+  return open('Loading the study material.', async () => {
+    const texts = isSwitchingTabs && last ? last.texts : await services.studyTexts()
+    // The last selection refers to the last texts, so it's kept only with them.
+    const kept = last && listLanguages(last.texts) === listLanguages(texts) ? last : undefined
+    return studySlot.push(
+      openStudy(kept?.texts ?? texts, services.readPracticeHistory(), tab, task, kept),
       (stack) => (isSwitchingTabs ? stack.slice(0, -1) : stack),
-    ),
-  )
+    )
+  })
 }
+
+const listLanguages = ({ mistakes }: StudyTexts): string => mistakes.map(({ language }) => language).join()
 
 /** Opens one comparison, which starts to run. Closing it returns to the screen that asked for it. */
 export function openComparison({ slug }: { slug: string }, { services, open }: AppStore) {

@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { useCallback } from 'react'
+import type { Language } from '../../../common/language.ts'
 import { getQuestionStatus, type PracticeHistory } from '../../../course/study/practice-order.ts'
 import type { PredictionAnswer } from '../../../course/track/find-answer.ts'
 import type { Subtrack } from '../../../course/track/task.ts'
@@ -52,8 +53,8 @@ const labels = {
 }
 
 /** Replaces the preview of a mistake's cause, which would give its challenge away. */
-const challengeOffer =
-  'Press a to read a program with this mistake, and make it fail yourself. Or press enter for the cause and the fix.'
+const formatChallengeOffer = (language: Language): string =>
+  `Press a to read a ${language === 'go' ? 'TypeScript ' : ''}program with this mistake, and make it fail yourself. Or press enter for the cause and the fix.`
 
 function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
   const { size, isScreenReader } = state
@@ -102,7 +103,9 @@ function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
             {'fix' in item && (isPreviewShort || (item.hasChallenge && !isOpen)) ? (
               <ScrollText
                 render={(style) =>
-                  item.hasChallenge ? wrap(challengeOffer, style.width) : renderCauseAndFix(item, style)
+                  item.hasChallenge
+                    ? wrap(formatChallengeOffer(item.language), style.width)
+                    : renderCauseAndFix(item, style)
                 }
               />
             ) : (

@@ -7,7 +7,7 @@ import { violatedReport } from '../../../render/reports.ts'
 import { gradeAs } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { flushPromises, inspect, startGraded, startSession } from '../../start-session.ts'
-import { comparisonResult } from './texts.ts'
+import { comparisonResult, studyTexts } from './texts.ts'
 
 it('previews every section, and remembers its selection', async () => {
   const { press } = await renderApp({}, { columns: 120, rows: 40 })
@@ -136,6 +136,15 @@ it("doesn't open if the user navigated away while it loaded", async () => {
   session.press('s')
   await press('enter')
   expect(inspect(session).screen).toBe('task')
+})
+
+it('shows the mistakes in the new language after the learner switches', async () => {
+  let texts = studyTexts
+  const { press } = await renderApp({ studyTexts: async () => texts }, { columns: 120, rows: 40 })
+  expect(await press('s', 'tab')).not.toContain('TypeScript')
+  await press('esc')
+  texts = { ...texts, mistakes: texts.mistakes.map((mistake) => ({ ...mistake, language: 'go' })) }
+  expect(await press('s', 'tab')).toContain('TypeScript')
 })
 
 it('reports a load error', async () => {

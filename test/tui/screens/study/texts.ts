@@ -43,6 +43,7 @@ export const studyTexts: StudyTexts = {
       title: 'No forwarding',
       cause: 'The node only stores values.',
       fix: 'Forward them.',
+      language: 'ts',
       program: '/no-forward.ts',
     },
     {
@@ -52,6 +53,7 @@ export const studyTexts: StudyTexts = {
       title: 'Missing deduplication',
       cause: 'The node forwards duplicates.',
       fix: 'Track seen values in a Set.',
+      language: 'ts',
       program: '/no-dedup.ts',
       whyItMatters: 'A **storm**.',
     },
