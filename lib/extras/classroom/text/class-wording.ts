@@ -67,7 +67,7 @@ export const matchesTitle = 'Close matches to shipped programs'
 export const matchesNote = "A match doesn't change a grade, and doesn't prove copying. Read both programs."
 export const copyDetectionNote =
   'Copy detection can miss a copy with reordered statements, dead code or rewritten logic. ' +
-  "It skips Go, and doesn't compare learners with each other."
+  "It doesn't compare learners with each other."
 
 export function describeMatch({ file, isShort }: Pick<ShippedMatch, 'file' | 'isShort'>): string {
   return isShort ? `${file} (short enough to match by chance)` : file
