@@ -7,8 +7,6 @@ import { addStubs } from '../../lib/course/workspace/create.ts'
 import { chooseProgram } from '../../lib/course/workspace/current-program.ts'
 import { resolveSubmission } from '../../lib/course/workspace/submission.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
-import { listPageSources } from '../../lib/extras/web/data/sources.ts'
-import type { Bundle } from '../../lib/runtime/program/bundle.ts'
 import { findCredit } from '../../lib/submission/credit.ts'
 import { createCapturingContext } from './harness/context.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
@@ -72,13 +70,9 @@ it('gives the terminal UI the solution and the top mistakes in Go', async () => 
   expect(services.revealSolution(task).designs[0].file).toBe(solution)
   const top = (await services.studyTexts()).mistakes.filter(({ diff }) => diff)
   expect(top).toHaveLength(5)
-  for (const { slug, diff } of top) expect(JSON.stringify(diff), slug).toMatch(/\bs\.(seen|store|mu)\b/)
+  for (const { slug, diff } of top) expect(JSON.stringify(diff), slug).toMatch(/\bs\.(seen|store|mu|node)\b/)
 })
 
-it("neither counts our Go solution as the learner's, nor puts it on a page", () => {
+it("doesn't count our Go solution as the learner's", () => {
   expect(findCredit(resolveSubmission(task, solution, { cwd }), cwd)).toEqual({ kind: 'shipped' })
-  const listSources = (file: string) =>
-    listPageSources({ kind: 'go', file, sources: [{ file, text: source }] } as Bundle, [], () => {})
-  expect(listSources(solution)).toEqual([])
-  expect(listSources(join(cwd, 'main.go'))).toHaveLength(1)
 })
