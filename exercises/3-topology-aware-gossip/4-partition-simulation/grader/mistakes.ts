@@ -38,7 +38,7 @@ export const mistakes: Mistake[] = [
     title: 'Messages from blocked peers are handled',
     cause:
       'At least one handler runs for messages from blocked peers. Those peers are unaware of the block, so they keep sending.',
-    fix: 'Check that every incoming message is tested against the current blocklist. In the node API, node.filter can do this for all handlers.',
+    fix: 'Check that every incoming message is tested against the current blocklist. That takes one filter for all handlers, or a test in each.',
     reasons: ['accepted-blocked-message', 'replied-to-blocked-peer'],
     *evidence(run) {
       const leaks = findLeakedValues(run)
@@ -67,7 +67,7 @@ export const mistakes: Mistake[] = [
     cause:
       'The node stores values from the replies of blocked peers. ' +
       "A peer can be blocked while its reply is in flight, so a check before the request isn't enough.",
-    fix: 'Check the blocklist when a reply arrives. In the node API, node.filter sees replies as well as requests.',
+    fix: 'Check the blocklist when a reply arrives, before you use what it contains.',
     reasons: ['accepted-blocked-message'],
     *evidence(run) {
       for (const { sent, delivery, learn } of findLeakedValues(run)) {
