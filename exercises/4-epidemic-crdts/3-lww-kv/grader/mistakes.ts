@@ -29,7 +29,7 @@ export const mistakes: Mistake[] = [
     cause:
       'The node gives a new write the same timestamp as the entry that it should replace. ' +
       'The increment may be missing, or lost to rounding. ' +
-      'For example, adding 1e-9 or Number.EPSILON to the current Unix time has no effect.',
+      'For example, adding 1e-9 to the current Unix time has no effect.',
     fix: 'Check that the final ts is at least a microsecond (1e-6) above the stored one. An increment can be lost to rounding.',
     /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
     evidence: (run, finding) =>
