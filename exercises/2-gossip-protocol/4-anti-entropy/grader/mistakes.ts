@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
       'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
     fix:
       'Check that the values are sorted before hashing, and that no two can tie. ' +
-      'In JavaScript, sort() ties 1 and "1", and localeCompare ties some strings.',
+      'If values can be strings, a sort by their text ties 1 and "1", and a sort by locale ties some strings.',
     reasons: ['unstable-digest'],
     explainsUnusualData: true,
     *evidence(run) {
