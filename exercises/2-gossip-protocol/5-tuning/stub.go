@@ -1,110 +1,193 @@
 // Task 2.5: Tune Gossip Parameters for Maelstrom Broadcast
 //
 // Read the task with: npx workbench show 2.5
-// Where it says that the stub supplies a handler, this stub has a TODO.
 // The Go API is documented in ../../.workbench/types/go-api.md.
 package main
 
 import (
 	"encoding/json"
 	"log"
-	"math/rand"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
 
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
 
+const (
+	recentFor   = 500 * time.Millisecond
+	repairEvery = time.Second
+)
+
+type gossipSync struct {
+	Type     string `json:"type"`
+	Messages []int  `json:"messages"`
+}
+
+type server struct {
+	node *maelstrom.Node
+
+	// Each message is handled in its own goroutine. mu guards the fields below.
+	mu           sync.Mutex
+	fanout       int
+	learnedAt    map[int]time.Time // when this node learned each value
+	lastRepairAt time.Time
+	// The counters for gossip_stats. If you add messages between nodes, count
+	// them in sent too.
+	received int
+	sent     int
+}
+
 func main() {
 	n := maelstrom.NewNode()
-
-	// Each message is handled in its own goroutine, so guard any state that you
-	// declare here with a sync.Mutex.
-
-	// n.ID() and n.NodeIDs() are empty until init arrives, so start any timers
-	// here. The library sends the reply.
-	n.Handle("init", func(msg maelstrom.Message) error {
-		return nil
-	})
-
-	n.Handle("configure", func(msg maelstrom.Message) error {
-		var req struct {
-			Fanout           int     `json:"fanout"`
-			GossipIntervalMs float64 `json:"gossip_interval_ms"`
-		}
-		if err := json.Unmarshal(msg.Body, &req); err != nil {
-			return err
-		}
-
-		// TODO: replace the error below with this reply:
-		//	return n.Reply(msg, map[string]any{"type": "configure_ok"})
-		return maelstrom.NewRPCError(maelstrom.NotSupported,
-			"Not written yet: change the fanout and the interval.")
-	})
-
-	n.Handle("gossip_sync", func(msg maelstrom.Message) error {
-		// TODO: decode and handle this message from a peer. It needs no reply.
-		return nil
-	})
-
-	n.Handle("broadcast", func(msg maelstrom.Message) error {
-		var req struct {
-			Message int `json:"message"`
-		}
-		if err := json.Unmarshal(msg.Body, &req); err != nil {
-			return err
-		}
-
-		// TODO: replace the error below with this reply:
-		//	return n.Reply(msg, map[string]any{"type": "broadcast_ok"})
-		return maelstrom.NewRPCError(maelstrom.NotSupported,
-			"Not written yet: handle broadcast.")
-	})
-
-	n.Handle("gossip_stats", func(msg maelstrom.Message) error {
-		// TODO: fill in the reply from this node's state.
-		return n.Reply(msg, map[string]any{
-			"type":                 "gossip_stats_ok",
-			"broadcasts_received":  0,
-			"gossip_messages_sent": 0,
-			"messages_per_op":      0.0,
-			"unique_messages":      0,
-		})
-	})
-
-	n.Handle("topology", func(msg maelstrom.Message) error {
-		var req struct {
-			Topology map[string][]string `json:"topology"`
-		}
-		if err := json.Unmarshal(msg.Body, &req); err != nil {
-			return err
-		}
-
-		// TODO: if the task needs them, keep the neighbors in req.Topology[n.ID()].
-		return n.Reply(msg, map[string]any{"type": "topology_ok"})
-	})
-
-	n.Handle("read", func(msg maelstrom.Message) error {
-		// TODO: fill in the reply from this node's state.
-		return n.Reply(msg, map[string]any{
-			"type":     "read_ok",
-			"messages": []int{},
-		})
-	})
-
-	// Run fails on a message that has no handler. That includes a peer's reply
-	// to n.Send, so use n.RPC for a message that gets a reply. n.RPC and n.Reply
-	// round integers above 2^53, so send a 64-bit hash as a string.
+	s := &server{
+		node:         n,
+		learnedAt:    map[int]time.Time{},
+		lastRepairAt: time.Now(),
+	}
+	n.Handle("init", s.handleInit)
+	n.Handle("configure", s.handleConfigure)
+	n.Handle("gossip_sync", s.handleGossipSync)
+	n.Handle("broadcast", s.handleBroadcast)
+	n.Handle("gossip_stats", s.handleGossipStats)
+	n.Handle("topology", s.handleTopology)
+	n.Handle("read", s.handleRead)
 	if err := n.Run(); err != nil {
 		log.Fatal(err)
 	}
 }
 
+// The node has no ID and no peers until init arrives, so the rounds start here.
+// The library sends the reply.
+func (s *server) handleInit(msg maelstrom.Message) error {
+	// These are the settings of 2.3, which are too slow here. Choose your own
+	// defaults.
+	s.mu.Lock()
+	s.fanout = 2
+	s.mu.Unlock()
+	ticker := time.NewTicker(200 * time.Millisecond)
+	go func() {
+		for range ticker.C {
+			s.runRound()
+		}
+	}()
+	return nil
+}
+
+// The fanout is the number of peers per round, and the interval is the time
+// between rounds. A new interval applies at once. Reply with configure_ok.
+func (s *server) handleConfigure(msg maelstrom.Message) error {
+	var req struct {
+		Fanout           int     `json:"fanout"`
+		GossipIntervalMs float64 `json:"gossip_interval_ms"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+
+	return maelstrom.NewRPCError(maelstrom.NotSupported,
+		"Not written yet: change the fanout and the interval.")
+}
+
+// Most rounds carry only the recent values, which keeps them small. About once
+// a second, a round carries the whole set, which repairs a partition.
+func (s *server) runRound() {
+	s.mu.Lock()
+	now := time.Now()
+	isRepair := now.Sub(s.lastRepairAt) >= repairEvery
+	if isRepair {
+		s.lastRepairAt = now
+	}
+	values := []int{}
+	for value, at := range s.learnedAt {
+		if isRepair || now.Sub(at) < recentFor {
+			values = append(values, value)
+		}
+	}
+	peers := s.pickPeers(s.fanout)
+	s.sent += len(peers)
+	s.mu.Unlock()
+
+	body := gossipSync{Type: "gossip_sync", Messages: values}
+	for _, peer := range peers {
+		if err := s.node.Send(peer, body); err != nil {
+			log.Printf("send to %s: %v", peer, err)
+		}
+	}
+}
+
+// learn stores values. The caller must hold s.mu.
+func (s *server) learn(values ...int) {
+	for _, value := range values {
+		if _, ok := s.learnedAt[value]; !ok {
+			s.learnedAt[value] = time.Now()
+		}
+	}
+}
+
+func (s *server) handleGossipSync(msg maelstrom.Message) error {
+	var req gossipSync
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.learn(req.Messages...)
+	s.mu.Unlock()
+	return nil
+}
+
+func (s *server) handleBroadcast(msg maelstrom.Message) error {
+	var req struct {
+		Message int `json:"message"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.received++
+	s.learn(req.Message)
+	s.mu.Unlock()
+	return s.node.Reply(msg, map[string]any{"type": "broadcast_ok"})
+}
+
+func (s *server) handleGossipStats(msg maelstrom.Message) error {
+	s.mu.Lock()
+	received, sent, unique := s.received, s.sent, len(s.learnedAt)
+	s.mu.Unlock()
+	perOp := 0.0
+	if received > 0 {
+		perOp = float64(sent) / float64(received)
+	}
+	return s.node.Reply(msg, map[string]any{
+		"type":                 "gossip_stats_ok",
+		"broadcasts_received":  received,
+		"gossip_messages_sent": sent,
+		"messages_per_op":      perOp,
+		"unique_messages":      unique,
+	})
+}
+
+// A node can gossip with any peer, so this handler ignores the topology.
+func (s *server) handleTopology(msg maelstrom.Message) error {
+	return s.node.Reply(msg, map[string]any{"type": "topology_ok"})
+}
+
+func (s *server) handleRead(msg maelstrom.Message) error {
+	s.mu.Lock()
+	values := slices.AppendSeq([]int{}, maps.Keys(s.learnedAt))
+	s.mu.Unlock()
+	return s.node.Reply(msg, map[string]any{"type": "read_ok", "messages": values})
+}
+
 // pickPeers picks count different peers at random, or all of them if there are
 // fewer.
-func pickPeers(n *maelstrom.Node, count int) []string {
+func (s *server) pickPeers(count int) []string {
 	var peers []string
-	ids := n.NodeIDs()
+	ids := s.node.NodeIDs()
 	for _, i := range rand.Perm(len(ids)) {
-		if ids[i] != n.ID() && len(peers) < count {
+		if ids[i] != s.node.ID() && len(peers) < count {
 			peers = append(peers, ids[i])
 		}
 	}

@@ -1,0 +1,204 @@
+// The push gossip of 2.3, with a tuned fanout and interval.
+//
+// Cost: 25 nodes × 8 peers ÷ 0.11 s is 1,818 messages per second, or about 18
+// per request. Latency: a node sends 73 messages per second, for which the
+// lesson estimates a median of 360 ms. The measured one is about 350 ms.
+//
+// This assumes that the set is small enough to send once a second: the library
+// can't receive a message of 64 KiB. For a larger one, repair with digests, as
+// in task 2.4, but in buckets.
+package main
+
+import (
+	"encoding/json"
+	"log"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
+)
+
+const (
+	defaultFanout   = 8
+	defaultInterval = 110 * time.Millisecond
+
+	recentFor   = 500 * time.Millisecond
+	repairEvery = time.Second
+)
+
+type gossipSync struct {
+	Type     string `json:"type"`
+	Messages []int  `json:"messages"`
+}
+
+type server struct {
+	node *maelstrom.Node
+
+	mu           sync.Mutex // guards the fields below
+	fanout       int
+	ticker       *time.Ticker
+	learnedAt    map[int]time.Time // when this node learned each value
+	lastRepairAt time.Time
+	received     int // broadcasts from clients
+	sent         int // messages to peers
+}
+
+func main() {
+	n := maelstrom.NewNode()
+	s := &server{
+		node:         n,
+		learnedAt:    map[int]time.Time{},
+		lastRepairAt: time.Now(),
+	}
+	n.Handle("init", s.handleInit)
+	n.Handle("configure", s.handleConfigure)
+	n.Handle("gossip_sync", s.handleGossipSync)
+	n.Handle("broadcast", s.handleBroadcast)
+	n.Handle("gossip_stats", s.handleGossipStats)
+	n.Handle("topology", s.handleTopology)
+	n.Handle("read", s.handleRead)
+	if err := n.Run(); err != nil {
+		log.Fatal(err)
+	}
+}
+
+func (s *server) handleInit(msg maelstrom.Message) error {
+	ticker := time.NewTicker(defaultInterval)
+	s.mu.Lock()
+	s.fanout = defaultFanout
+	s.ticker = ticker
+	s.mu.Unlock()
+	go func() {
+		for range ticker.C {
+			s.runRound()
+		}
+	}()
+	return nil
+}
+
+func (s *server) handleConfigure(msg maelstrom.Message) error {
+	var req struct {
+		Fanout           int     `json:"fanout"`
+		GossipIntervalMs float64 `json:"gossip_interval_ms"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+	interval := time.Duration(req.GossipIntervalMs * float64(time.Millisecond))
+	if interval <= 0 { // Reset would panic.
+		return maelstrom.NewRPCError(maelstrom.MalformedRequest,
+			"gossip_interval_ms must be positive")
+	}
+	s.mu.Lock()
+	s.fanout = req.Fanout
+	// The next round is one new interval from now.
+	s.ticker.Reset(interval)
+	s.mu.Unlock()
+	return s.node.Reply(msg, map[string]any{"type": "configure_ok"})
+}
+
+// Most rounds carry only the recent values, which keeps them small. About once
+// a second, a round carries the whole set, which repairs a partition.
+func (s *server) runRound() {
+	s.mu.Lock()
+	now := time.Now()
+	isRepair := now.Sub(s.lastRepairAt) >= repairEvery
+	if isRepair {
+		s.lastRepairAt = now
+	}
+	values := []int{}
+	for value, at := range s.learnedAt {
+		if isRepair || now.Sub(at) < recentFor {
+			values = append(values, value)
+		}
+	}
+	peers := s.pickPeers(s.fanout)
+	s.sent += len(peers)
+	s.mu.Unlock()
+
+	body := gossipSync{Type: "gossip_sync", Messages: values}
+	for _, peer := range peers {
+		if err := s.node.Send(peer, body); err != nil {
+			log.Printf("send to %s: %v", peer, err)
+		}
+	}
+}
+
+// learn stores values. The caller must hold s.mu.
+func (s *server) learn(values ...int) {
+	for _, value := range values {
+		if _, ok := s.learnedAt[value]; !ok {
+			s.learnedAt[value] = time.Now()
+		}
+	}
+}
+
+func (s *server) handleGossipSync(msg maelstrom.Message) error {
+	var req gossipSync
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.learn(req.Messages...)
+	s.mu.Unlock()
+	return nil
+}
+
+func (s *server) handleBroadcast(msg maelstrom.Message) error {
+	var req struct {
+		Message int `json:"message"`
+	}
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.received++
+	s.learn(req.Message)
+	s.mu.Unlock()
+	return s.node.Reply(msg, map[string]any{"type": "broadcast_ok"})
+}
+
+func (s *server) handleGossipStats(msg maelstrom.Message) error {
+	s.mu.Lock()
+	received, sent, unique := s.received, s.sent, len(s.learnedAt)
+	s.mu.Unlock()
+	perOp := 0.0
+	if received > 0 {
+		perOp = float64(sent) / float64(received)
+	}
+	return s.node.Reply(msg, map[string]any{
+		"type":                 "gossip_stats_ok",
+		"broadcasts_received":  received,
+		"gossip_messages_sent": sent,
+		"messages_per_op":      perOp,
+		"unique_messages":      unique,
+	})
+}
+
+// A node can gossip with any peer, so this handler ignores the topology.
+func (s *server) handleTopology(msg maelstrom.Message) error {
+	return s.node.Reply(msg, map[string]any{"type": "topology_ok"})
+}
+
+func (s *server) handleRead(msg maelstrom.Message) error {
+	s.mu.Lock()
+	values := slices.AppendSeq([]int{}, maps.Keys(s.learnedAt))
+	s.mu.Unlock()
+	return s.node.Reply(msg, map[string]any{"type": "read_ok", "messages": values})
+}
+
+// pickPeers picks count different peers at random, or all of them if there are
+// fewer.
+func (s *server) pickPeers(count int) []string {
+	var peers []string
+	ids := s.node.NodeIDs()
+	for _, i := range rand.Perm(len(ids)) {
+		if ids[i] != s.node.ID() && len(peers) < count {
+			peers = append(peers, ids[i])
+		}
+	}
+	return peers
+}
