@@ -7,9 +7,8 @@ package main
 import (
 	"encoding/json"
 	"log"
-	"maps"
 	"math/rand/v2"
-	"slices"
+	"sort"
 	"sync"
 	"time"
 
@@ -33,6 +32,7 @@ type server struct {
 	mu           sync.Mutex
 	fanout       int
 	learnedAt    map[int]time.Time // when this node learned each value
+	values       []int             // the same values, oldest first
 	lastRepairAt time.Time
 	// The counters for gossip_stats. If you add messages between nodes, count
 	// them in sent too.
@@ -96,16 +96,15 @@ func (s *server) handleConfigure(msg maelstrom.Message) error {
 func (s *server) runRound() {
 	s.mu.Lock()
 	now := time.Now()
-	isRepair := now.Sub(s.lastRepairAt) >= repairEvery
-	if isRepair {
+	first := 0
+	if now.Sub(s.lastRepairAt) >= repairEvery {
 		s.lastRepairAt = now
+	} else {
+		first = sort.Search(len(s.values), func(i int) bool {
+			return now.Sub(s.learnedAt[s.values[i]]) < recentFor
+		})
 	}
-	values := []int{}
-	for value, at := range s.learnedAt {
-		if isRepair || now.Sub(at) < recentFor {
-			values = append(values, value)
-		}
-	}
+	values := append([]int{}, s.values[first:]...)
 	peers := s.pickPeers(s.fanout)
 	s.sent += len(peers)
 	s.mu.Unlock()
@@ -123,6 +122,7 @@ func (s *server) learn(values ...int) {
 	for _, value := range values {
 		if _, ok := s.learnedAt[value]; !ok {
 			s.learnedAt[value] = time.Now()
+			s.values = append(s.values, value)
 		}
 	}
 }
@@ -174,11 +174,21 @@ func (s *server) handleTopology(msg maelstrom.Message) error {
 	return s.node.Reply(msg, map[string]any{"type": "topology_ok"})
 }
 
+// Reply encodes a body, decodes it to add in_reply_to, and encodes it again.
+// That's slow for a large set, so this handler fills in that field itself.
 func (s *server) handleRead(msg maelstrom.Message) error {
+	var req maelstrom.MessageBody
+	if err := json.Unmarshal(msg.Body, &req); err != nil {
+		return err
+	}
 	s.mu.Lock()
-	values := slices.AppendSeq([]int{}, maps.Keys(s.learnedAt))
+	values := append([]int{}, s.values...)
 	s.mu.Unlock()
-	return s.node.Reply(msg, map[string]any{"type": "read_ok", "messages": values})
+	return s.node.Send(msg.Src, map[string]any{
+		"type":        "read_ok",
+		"in_reply_to": req.MsgID,
+		"messages":    values,
+	})
 }
 
 // pickPeers picks count different peers at random, or all of them if there are
