@@ -9,11 +9,15 @@ import { loadTrack } from '../../lib/course/track/load.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import type { Grader } from '../../lib/rules/grader/grader.ts'
+import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
 import { addFiles } from '../course/track/exercises.ts'
+import { addGoModule } from '../support/go-module.ts'
 import { createTempDir, spawnWorkbench, track } from './workbench.ts'
 
-/** The linter reads only the names of the checks, and whether the other fields are set. */
-const asGrader = (fields: object) => fields as Grader
+/** The linter reads only the names of the checks and requests, and whether the other fields are set. */
+const asGrader = (fields: object) => ({ contract: {}, ...fields }) as Grader
+
+const hasGo = await hasGoToolchain()
 
 /** A copy of the repository to create tasks in. */
 const repoCopy = createTempDir({ 'test/course/track/task-numbers.test.ts': '' })
@@ -102,6 +106,17 @@ describe('a scaffolded task', () => {
     )
     const solution = path.join(repoCopy, 'solutions', folder, 'solution.ts')
     expect(await runWorkbench('grade', number, '--file', solution)).toMatch(/in 2 replies.*Still breaks:/s)
+  })
+
+  it.runIf(hasGo)('has a Go solution that passes, and a Go stub that is not written yet', async () => {
+    const stub = readFromCopy(`exercises/${folder}/stub.go`)
+    const solution = readFromCopy(`solutions/${folder}/solution.go`)
+    const grade = (source: string) => {
+      const file = path.join(createTempDir(addGoModule({ 'main.go': source })), 'main.go')
+      return spawnWorkbench(['grade', number, '--file', file], { installDir: repoCopy })
+    }
+    expect(await grade(solution)).toMatchObject({ code: 0 })
+    expect(await grade(stub)).toMatchObject({ code: 1, stdout: expect.stringContaining('Not written yet') })
   })
 
   it('fails dev check if a mistake has no program, or a program has no mistake', async () => {

@@ -17,6 +17,7 @@ import { findHeadingMismatches, readTaskSections } from '../../course/track/task
 import { readTaskHints, readTaskText } from '../../course/track/task-text.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { buildTaskScaffold } from '../new-task/scaffold.ts'
+import { lintGo } from './lint-go.ts'
 import { lintHints } from './lint-hints.ts'
 
 /** Besides "Follows the protocol". */
@@ -68,6 +69,7 @@ export function lintTask(root: string, track: Track, task: Task, grader: Grader)
       'Set `limitRuns` in grader.ts: the runs that reach the limits in task.json.',
     unchanged.length > 0 && `Replace or delete the unchanged template files: ${unchanged.join(', ')}.`,
     ...lintHints(readTaskHints(task), checks),
+    ...lintGo(root, task, grader),
     variants.length < minVariants &&
       `${solutionsPath}/variants needs at least ${minVariants} programs but has ${variants.length}. ` +
         'Add one that passes with a different approach.',
