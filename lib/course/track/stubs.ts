@@ -5,7 +5,6 @@ import { allTasks, loadTrack } from './load.ts'
 import { readExerciseFile } from './root.ts'
 import type { Task } from './task.ts'
 
-/** `npm run stubs` generates each stub.go from the task's messages. */
 export function readStub({ folder }: Task, language: Language = 'ts'): string {
   return readCourseFile(join(folder, `stub.${language}`))
 }
