@@ -1,9 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allTasks } from '../../lib/course/track/load.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
-import { readStub } from '../../lib/course/track/stubs.ts'
+import { solutionFile } from '../../lib/course/track/solutions.ts'
+import { readHistory, readStub } from '../../lib/course/track/stubs.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
 import { buildStartingProgram } from '../../lib/submission/start-from/start-from.ts'
@@ -14,8 +16,12 @@ type Files = Record<string, string>
 
 const getTask = (number: string) => requireTask(track, number, '.')
 const getStub = (number: string) => readStub(getTask(number), 'go')
-const editStub = (number: string, code = '// Mine.') =>
-  getStub(number).replace('NewNode()\n', `$&\t${code}\n`)
+const edit = (source: string, code = '// Mine.') => source.replace(/^\tif err := n\.Run/m, `\t${code}\n\n$&`)
+const editStub = (number: string, code?: string) => edit(getStub(number), code)
+/** The stub of 4.0.0, whose handlers are closures in `main`. */
+const getOldStub = (number: string) =>
+  readHistory(getTask(number), 'go').findLast((text) => !text.includes('type server')) ?? ''
+const getSolution = (number: string) => readFileSync(solutionFile(getTask(number), 'go'), 'utf8')
 const listHandlers = (source: string) =>
   [...source.matchAll(/^\t[\w.]+\.Handle\("(\w+)"/gm)].map(([, type]) => type).sort()
 
@@ -87,9 +93,14 @@ const shared = {
 
 it.skipIf(!(await hasGoToolchain()))('gives programs that pass go vet and gofmt', async () => {
   const cases: [string, string, Files][] = [
-    ...allTasks(track).flatMap(({ number, builds }) =>
-      builds.map((from): [string, string, Files] => [from, number, { 'main.go': editStub(from) }]),
+    ...allTasks(track).flatMap(({ number, builds, startsFrom }) =>
+      builds.flatMap((from) =>
+        [editStub(from), ...(from === startsFrom ? [edit(getOldStub(from)), getSolution(from)] : [])].map(
+          (text): [string, string, Files] => [from, number, { 'main.go': text }],
+        ),
+      ),
     ),
+    ['1.1', '1.3', { 'main.go': edit(getOldStub('1.1')) }],
     ['4.1', '4.2', server],
     ['1.1', '2.3', { 'main.go': wrapped('"topology", "broadcast", "read"') }],
   ]
@@ -99,12 +110,12 @@ it.skipIf(!(await hasGoToolchain()))('gives programs that pass go vet and gofmt'
     expect(kind, `${from} to ${to}`).not.toBe('commented')
     const handlers = listHandlers(text)
     expect(handlers).toEqual([...new Set(handlers)])
-    if (sources['main.go'] === editStub(from)) {
-      expect(handlers).toEqual(
-        expect.arrayContaining(listHandlers(getStub(to)).filter((type) => type !== 'init')),
-      )
-      expect(text.split('\n', 3)).toEqual(getStub(to).split('\n', 3))
-    }
+    const { 'main.go': source = '' } = sources
+    if (!source.includes('range []string'))
+      expect(handlers).toEqual(expect.arrayContaining(listHandlers(getStub(to))))
+    if (source === editStub(from)) expect(text.split('\n', 3)).toEqual(getStub(to).split('\n', 3))
+    const lines = text.replace(/_old(?=")|(?<=handle\w+)Old/g, '').split('\n')
+    expect(lines).toEqual(expect.arrayContaining(source.split('\n').slice(3)))
     for (const file of [{ path: 'main.go', text }, ...files])
       module[`go-tasks/p${index}/${file.path}`] = file.text
   }
@@ -121,10 +132,37 @@ it.skipIf(!(await hasGoToolchain()))('gives programs that pass go vet and gofmt'
 it('replaces the handler of a changed request, and brings the rest of the package', async () => {
   const { kind, text, files } = await start('4.1', '4.2', server)
   expect(kind).toBe('merged')
-  expect(listHandlers(text)).toEqual(['add', 'merge', 'merge_old', 'read', 'remove'])
+  expect(listHandlers(text)).toEqual(['add', 'init', 'merge', 'merge_old', 'read', 'remove'])
   expect(text).toContain('s.node.Handle("merge_old", merge)')
   expect(text).toContain('`json:"remove_set"`')
   expect(files).toEqual([{ path: 'server.go', text: server['server.go'] }])
+})
+
+it('adds methods to a program that has a server, under the names that the hints use', async () => {
+  const { text } = await start('4.1', '4.2', { 'main.go': getSolution('4.1') })
+  expect(text).toContain('n.Handle("merge_old", s.handleMergeOld)')
+  expect(text).toContain('n.Handle("merge", s.handleMerge)')
+  expect(text).toMatch(/\) handleMerge\(.*\n(\t.*\n)*.*`json:"remove_set"`/)
+  expect(text).toMatch(/\) handleRemove\(.*^\treturn s\.node\.Reply\(.*"remove_ok"/ms)
+})
+
+it('adds a closure if another file uses the name of the method', async () => {
+  const other = 'package main\n\nvar _ = (*server).handleMerge\n'
+  const { text } = await start('4.1', '4.2', { 'main.go': editStub('4.1'), 'other.go': other })
+  expect(text).toContain('n.Handle("merge_old", s.handleMerge)')
+  expect(text).toContain('n.Handle("merge", func(')
+})
+
+it.each([
+  ['methods', editStub('3.1'), 'func (s *server) pickPeers(count int)'],
+  ['closures', edit(getOldStub('3.1')), 'func pickPeers(n *maelstrom.Node, count int)'],
+])("gives a program of %s the stub's helper", async (_, program, signature) => {
+  expect((await start('3.1', '3.3', { 'main.go': program })).text).toContain(signature)
+})
+
+it("decodes a request whose handler needs the stub's state, and leaves the rest in a comment", async () => {
+  const { text } = await start('1.1', '2.1', { 'main.go': editStub('1.1') })
+  expect(text).toMatch(/^\t\tFanout int .*^\t\/\/ s\.fanout = .*"Not written yet: handle configure\."/ms)
 })
 
 it('only copies a program that lacks nothing, and leaves other programs in its folder behind', async () => {
@@ -175,6 +213,9 @@ it('keeps the whole stub if a new handler needs a package whose name is taken', 
   expect((await start('1.1', '2.1', { 'main.go': program })).kind).toBe('commented')
 })
 
-it('rejects an untouched stub', async () => {
-  await expect(start('1.1', '1.2', { 'main.go': getStub('1.1') })).rejects.toThrow("haven't written any code")
+it.each([
+  ['this release', getStub('1.1')],
+  ['4.0.0', getOldStub('1.1')],
+])('rejects an untouched stub of %s', async (_, stub) => {
+  await expect(start('1.1', '1.2', { 'main.go': stub })).rejects.toThrow("haven't written any code")
 })
