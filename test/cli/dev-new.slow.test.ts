@@ -116,7 +116,8 @@ describe('a scaffolded task', () => {
       return spawnWorkbench(['grade', number, '--file', file], { installDir: repoCopy })
     }
     expect(await grade(solution)).toMatchObject({ code: 0 })
-    expect(await grade(stub)).toMatchObject({ code: 1, stdout: expect.stringContaining('Not written yet') })
+    // The workbench never runs an untouched stub.
+    expect((await grade(`${stub}// Edited.\n`)).stdout).toContain('Not written yet')
   })
 
   it('fails dev check if a mistake has no program, or a program has no mistake', async () => {

@@ -20,7 +20,7 @@ const unavailableStars: Record<string, string> = {
 async function gradeFile(number: string, file: string) {
   const { code, stdout, stderr } = await spawnWorkbench(['grade', number, '--file', file, '--json'])
   expect(code, stderr + stdout).toBe(0)
-  const { verdict, checks }: Report = JSON.parse(stdout)
+  const { verdict, checks }: Report = JSON.parse(stdout).reports[0]
   const stars = checks.filter(({ required, status }) => !required && status === 'passed')
   return { verdict, stars: stars.map(({ name }) => name) }
 }
