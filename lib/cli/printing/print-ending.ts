@@ -5,17 +5,19 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { CliContext } from '../process/context.ts'
 import { loadEnding } from '../programs/load-ending.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
-import { createStatusLine } from './status-line.ts'
+import { withStatus } from './with-status.ts'
 
 export async function printEnding(
   workspace: Workspace,
   context: CliContext,
   sandbox: ProgramRunner = openSandbox(context),
 ): Promise<void> {
-  const showStatus = createStatusLine(context)
-  const ending = await loadEnding(workspace, sandbox, {
-    onProgress: (progress) => showStatus(formatOwnProgress(progress)),
-  }).finally(() => showStatus(''))
+  const ending = await withStatus(
+    context,
+    { activity: 'running', status: formatOwnProgress(undefined) },
+    (showStatus) =>
+      loadEnding(workspace, sandbox, { onProgress: (progress) => showStatus(formatOwnProgress(progress)) }),
+  )
   context.signal.throwIfAborted()
   context.print('', ...renderEnding(ending, context.style))
 }

@@ -9,7 +9,7 @@ import type { Ending } from '../../render/print/ending-text.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 
-/** Takes a few seconds, because it runs all of the learner's broadcast programs and CRDTs. */
+/** Takes seconds, or most of a minute in Go, because it runs all of the learner's broadcast programs and CRDTs. */
 export async function loadEnding(
   workspace: Workspace,
   sandbox: ProgramRunner,

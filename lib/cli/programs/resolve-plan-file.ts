@@ -12,6 +12,7 @@ import { replayAndConfirm, replayPlan } from '../../playground/play/replay-plan.
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { addReplicaModel } from '../../rules/grader/replica-rules.ts'
 import type { Invocation } from '../options/definition.ts'
+import { withStatus } from '../printing/with-status.ts'
 import { openSandbox } from './open-sandbox.ts'
 
 /** `id` is the path as the user typed it, and `file` is the program's absolute path. */
@@ -31,26 +32,27 @@ export async function resolvePlanFile({
     challenge?.program && options.file === undefined
       ? getChallengeProgram(task, challenge)
       : resolveSubmission(task, options.file, context).file
+  async function rerun(): Promise<JudgedReplay> {
+    const sandbox = openSandbox(context)
+    // A challenge is judged on the run that its player saw.
+    const replay = challenge ? replayPlan : replayAndConfirm
+    const result = await replay(
+      sandbox,
+      { task, grader, file },
+      addReplicaModel(challenge ? addRecovery(challenge, plan) : plan, grader),
+    )
+    context.signal.throwIfAborted()
+    const { featuredRun: trace, bundle } = result
+    if (!challenge || !trace || !bundle) return result
+    const verdict = judgeChallenge(grader, challenge, trace)
+    const explanation =
+      verdict.kind === 'won' ? await explainAttack(sandbox, bundle, trace, verdict.symptom) : undefined
+    return { ...result, challenge: { spec: challenge, verdict }, explanation }
+  }
   return {
     id,
     task,
     file,
-    async rerun() {
-      const sandbox = openSandbox(context)
-      // A challenge is judged on the run that its player saw.
-      const replay = challenge ? replayPlan : replayAndConfirm
-      const result = await replay(
-        sandbox,
-        { task, grader, file },
-        addReplicaModel(challenge ? addRecovery(challenge, plan) : plan, grader),
-      )
-      context.signal.throwIfAborted()
-      const { featuredRun: trace, bundle } = result
-      if (!challenge || !trace || !bundle) return result
-      const verdict = judgeChallenge(grader, challenge, trace)
-      const explanation =
-        verdict.kind === 'won' ? await explainAttack(sandbox, bundle, trace, verdict.symptom) : undefined
-      return { ...result, challenge: { spec: challenge, verdict }, explanation }
-    },
+    rerun: () => withStatus(context, { activity: 'replaying', status: `Running ${id}` }, rerun),
   }
 }

@@ -4,12 +4,14 @@ import { findPackageRoot } from '../../course/track/root.ts'
 import { resolveSubmission } from '../../course/workspace/submission.ts'
 import { replay } from '../../grading/grade/replay.ts'
 import type { GradeResult } from '../../grading/grade/result.ts'
+import type { GradeEvent } from '../../report/grade-event.ts'
 import { parseRunId } from '../../report/run-id.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { bundleProgram, hasChangedSince } from '../../runtime/kinds/bundle.ts'
 import { loadSavedRun } from '../../submission/load-runs.ts'
 import { findWorkspaceForRuns } from '../../submission/saved-runs.ts'
 import type { Invocation } from '../options/definition.ts'
+import { withStatus } from '../printing/with-status.ts'
 import { openSandbox } from './open-sandbox.ts'
 
 export type ResolvedRun = {
@@ -52,7 +54,16 @@ export async function resolveRun({
     async rerun() {
       const grader = await loadGrader(findPackageRoot(), task)
       const job = { task, grader, file, seed: run.seed, sandbox: openSandbox(context), now: context.now }
-      const result = await replay({ ...job, star: options.star }, run, saved?.plan)
+      const result = await withStatus(
+        context,
+        { activity: 'replaying', status: `Running ${id}` },
+        (showStatus) => {
+          const onEvent = ({ kind }: GradeEvent): void => {
+            if (kind === 'shrinking') showStatus(`Shrinking ${id}`)
+          }
+          return replay({ ...job, star: options.star, onEvent }, run, saved?.plan)
+        },
+      )
       context.signal.throwIfAborted()
       return result
     },

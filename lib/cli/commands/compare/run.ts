@@ -63,11 +63,16 @@ async function compareMine({ args, options, context }: CompareInvocation): Promi
   if (options.all || args.length > 0)
     throw new UserError('names-and-mine', 'Specify comparisons or --mine, not both.')
   const passed = listPassedPrograms(requireWorkspace(context))
-  const showStatus = (await import('../../printing/status-line.ts')).createStatusLine(context)
-  const comparison = await compareOwnPrograms(passed, openSandbox(context), {
-    seed: options.seed,
-    onProgress: (progress) => showStatus(formatOwnProgress(progress)),
-  }).finally(() => showStatus(''))
+  const { withStatus } = await import('../../printing/with-status.ts')
+  const comparison = await withStatus(
+    context,
+    { activity: 'running', status: formatOwnProgress(undefined) },
+    (showStatus) =>
+      compareOwnPrograms(passed, openSandbox(context), {
+        seed: options.seed,
+        onProgress: (progress) => showStatus(formatOwnProgress(progress)),
+      }),
+  )
   context.signal.throwIfAborted()
   if (listOwnRows(comparison).length === 0)
     throw new UserError(

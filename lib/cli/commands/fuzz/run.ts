@@ -12,8 +12,7 @@ import { formatFileOption } from '../../../render/wording/commands.ts'
 import { fuzzSubmission, loadFuzzableGrader } from '../../../submission/fuzz-submission.ts'
 import { announceProgram } from '../../printing/announce-program.ts'
 import { printReport } from '../../printing/print-report.ts'
-import { createProgressLog } from '../../printing/progress-log.ts'
-import { createStatusLine } from '../../printing/status-line.ts'
+import { createStatusDisplay } from '../../printing/with-status.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { InterruptedError } from '../../process/interruption.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -25,10 +24,7 @@ export async function run({ args: [name = ''], options, context }: FuzzInvocatio
   await loadFuzzableGrader(task)
   const submission = resolveSubmission(task, options.file, context)
   if (options.file === undefined) announceProgram(submission, context)
-  const log = createProgressLog(context, 'fuzzing')
-  const showStatus = context.stderrIsTty
-    ? createStatusLine(context)
-    : (status: string) => (status === '' ? log.clear() : log.show({ status }))
+  const showStatus = createStatusDisplay(context, 'fuzzing')
   const { seed = defaultSeed } = options
   const nextCommand = `npx workbench fuzz ${task.number} --seed ${seed + 1}${formatFileOption(options.file)}`
   const printJson = ({ durationMs, coverage, unfairRuns, failure }: FuzzResult, interrupted: boolean) =>
@@ -53,6 +49,7 @@ export async function run({ args: [name = ''], options, context }: FuzzInvocatio
     else context.print(...renderInterruptedFuzz(latest, nextCommand, context.style))
   }
   context.signal.addEventListener('abort', printProgress)
+  showStatus('Waiting for the first run')
   const result = await fuzzSubmission(openSandbox(context), submission, context, options, (progress) => {
     latest = progress
     if (!context.signal.aborted) showStatus(formatFuzzProgress(progress))

@@ -8,6 +8,7 @@ import { requireChallenge } from '../../../playground/challenges/prepare.ts'
 import { isPlanFilePath, readPlanFile } from '../../../playground/play/plan-file.ts'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import type { PlaygroundServices, PlaygroundSetup } from '../../../tui/kit/store/playground-services.ts'
+import { withStatus } from '../../printing/with-status.ts'
 import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import { loadPlayground } from '../../tui-services/playground.ts'
 import type { PlayInvocation } from './command.ts'
@@ -56,7 +57,9 @@ async function resolveChallenge({ args: [name], options, context }: PlayInvocati
     throw new UserError('challenge-program', `The challenge "${slug}" has its own program. Remove --file.`)
   const ownFile = file === undefined ? undefined : resolveSubmission(task, file, context).file
   return (services) =>
-    services.loadChallenge(task, { slug, ownFile, isReference: reference, signal: context.signal })
+    withStatus(context, { activity: 'searching', status: 'Looking for a way to break the program' }, () =>
+      services.loadChallenge(task, { slug, ownFile, isReference: reference, signal: context.signal }),
+    )
 }
 
 async function resolveSetup({ args: [name], options, context }: PlayInvocation): Promise<SetupLoader> {

@@ -32,6 +32,7 @@ import type { Bundle } from '../../../runtime/program/bundle.ts'
 import { withLibraryLogs } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { findLastFailure, findLastStarMiss } from '../../../submission/load-runs.ts'
+import { withStatus } from '../../printing/with-status.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -147,7 +148,9 @@ async function printDetails(
   // No trace has the library's lines unless its plan asks for them, so the run is repeated.
   const [logged = trace] =
     options.libraryLogs && bundle
-      ? await runBundle(openSandbox(context), bundle, [withLibraryLogs(trace.plan)])
+      ? await withStatus(context, { activity: 'replaying', status: "Collecting the library's logs" }, () =>
+          runBundle(openSandbox(context), bundle, [withLibraryLogs(trace.plan)]),
+        )
       : []
   if (options.logs || options.libraryLogs) print(renderLogs(task, logged, style).join('\n'), '')
   if (!options.diagram) return

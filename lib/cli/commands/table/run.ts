@@ -11,6 +11,7 @@ import { renderAnswer } from '../../../render/print/answer-text.ts'
 import { describeTableSetup, renderTableRun } from '../../../render/print/table-run.ts'
 import { formatFileOption } from '../../../render/wording/commands.ts'
 import { announceProgram } from '../../printing/announce-program.ts'
+import { withStatus } from '../../printing/with-status.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { loadTable } from '../../programs/load-table.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -27,7 +28,9 @@ export async function run(invocation: TableInvocation): Promise<number> {
   const isScreenReader = context.env.INK_SCREEN_READER === 'true'
   const sandbox = openSandbox(context)
   const [loaded, ui] = await Promise.all([
-    loadTable(request, sandbox),
+    withStatus(context, { activity: 'running', status: `Simulating the example of ${task.number}` }, () =>
+      loadTable(request, sandbox),
+    ),
     // A screen reader gets no playback, so it gets the printed table.
     context.interactive && !isScreenReader && import('./play.ts'),
   ])

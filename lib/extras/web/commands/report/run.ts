@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { announceProgram } from '../../../../cli/printing/announce-program.ts'
+import { withStatus } from '../../../../cli/printing/with-status.ts'
 import { openSandbox } from '../../../../cli/programs/open-sandbox.ts'
 import { resolveRun } from '../../../../cli/programs/resolve-run.ts'
 import { UserError } from '../../../../common/user-error.ts'
@@ -56,7 +57,11 @@ async function loadResult(
       `Nothing to report yet. First run: npx workbench grade ${task?.number ?? '1.1'}`,
     )
   const { report } = result
-  const reproduced = result.run && (await reproduceRun(openSandbox(context), result))
+  const reproduced =
+    result.run &&
+    (await withStatus(context, { activity: 'replaying', status: 'Repeating the graded run' }, () =>
+      reproduceRun(openSandbox(context), result),
+    ))
   if (result.run && !reproduced)
     context.notify(
       "The graded run can't be reproduced, so the report omits it. Grade the program again to include it.",
