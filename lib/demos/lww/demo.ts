@@ -1,6 +1,8 @@
+import { memoize } from 'es-toolkit/function'
 import { Run } from '../../rules/checks/run.ts'
 import type { ConflictMode } from '../../rules/checks/store/versions.ts'
 import { bundleProgram } from '../../runtime/kinds/bundle.ts'
+import type { Bundle } from '../../runtime/program/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { keyDoesNotExist } from '../../simulator/cluster/observer.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
@@ -41,17 +43,37 @@ export async function runRace(
   stores: LwwDemo['stores'],
   sandbox: ProgramRunner,
 ): Promise<LwwDemo> {
-  const outcomes = {
-    lww: await runMode('lww', config, stores.lww, sandbox),
-    vv: await runMode('vv', config, stores.vv, sandbox),
-  }
+  const built = await buildStores(stores)
+  const outcomes = await mapModes((mode) => runMode(mode, config, built[mode], sandbox))
   return { config, stores, outcomes }
+}
+
+/** Works on both modes at once. If both fail, it throws the error of `lww`, whichever came first. */
+async function mapModes<Result>(
+  work: (mode: ConflictMode) => Promise<Result>,
+): Promise<{ [mode in ConflictMode]: Result }> {
+  const lww = work('lww')
+  const vv = work('vv')
+  await Promise.allSettled([lww, vv])
+  return { lww: await lww, vv: await vv }
+}
+
+type BuiltStore = { store: DemoStore; bundle: Bundle }
+
+function buildStores(stores: LwwDemo['stores']): Promise<{ [mode in ConflictMode]: BuiltStore }> {
+  // One store may serve both modes.
+  const build = memoize(async (store: DemoStore): Promise<BuiltStore> => {
+    const bundled = await bundleProgram(store.file)
+    if (bundled.kind === 'built') return { store, bundle: bundled.bundle }
+    throw new StoreFailedError(store, `it does not build: ${bundled.error.message}`)
+  })
+  return mapModes((mode) => build(stores[mode]))
 }
 
 async function runMode(
   mode: ConflictMode,
   config: RaceConfig,
-  store: DemoStore,
+  store: BuiltStore,
   sandbox: ProgramRunner,
 ): Promise<RaceOutcome> {
   const planned = planRace(config, mode)
@@ -70,12 +92,12 @@ export async function measureLostWrites(
 ): Promise<LostWriteStats[]> {
   // Different values of `seed` share no runs.
   const seeds = Array.from({ length: trials }, (_, index) => config.seed * trials + index)
+  const built = await buildStores(stores)
   const tally = (params: LostWriteParams, mode: ConflictMode) => {
-    const store = stores[mode]
     // A learner's store may need all the time that its task allows.
-    const settleMs = store.isSubmission ? raceTimeline.settledAt - raceTimeline.healAt : undefined
+    const settleMs = stores[mode].isSubmission ? raceTimeline.settledAt - raceTimeline.healAt : undefined
     const plans = seeds.map((seed) => buildLostWritePlan(params, seed, mode, settleMs))
-    return runStore(store, plans, sandbox, tallyItems)
+    return runStore(built[mode], plans, sandbox, tallyItems)
   }
   const stats: LostWriteStats[] = []
   for (const params of grid) {
@@ -90,18 +112,15 @@ export async function measureLostWrites(
 }
 
 async function runStore<Result>(
-  store: DemoStore,
+  { store, bundle }: BuiltStore,
   plans: Plan[],
   sandbox: ProgramRunner,
   analyze: (run: Run) => Result,
 ): Promise<Result[]> {
-  const bundled = await bundleProgram(store.file)
-  if (bundled.kind === 'build-error')
-    throw new StoreFailedError(store, `it does not build: ${bundled.error.message}`)
   const results: Result[] = []
   let failure: string | undefined
   const adapted = store.protocol === 'values' ? plans.map(toLwwKvPlan) : plans
-  await sandbox.run(bundled.bundle, adapted, (trace, index) => {
+  await sandbox.run(bundle, adapted, (trace, index) => {
     const run = new Run(trace)
     failure ??= describeFailure(run)
     if (failure === undefined) results[index] = analyze(run)

@@ -26,7 +26,11 @@ export const lwwDemoCommand = {
       integer: { min: 0, max: 60_000 },
     },
     seed,
-    trials: { ...trials, help: 'runs for each bar of the chart', integer: { min: 1, max: 10_000 } },
+    trials: {
+      ...trials,
+      help: 'runs for each bar of the chart (default: 100, or 10 in Go)',
+      integer: { min: 1, max: 10_000 },
+    },
     mine: { flags: '--mine', help: "use your own programs for the tasks you've started" },
     json,
   },

@@ -1,3 +1,4 @@
+import { isGoFile } from '../../../common/language.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { requireLearner } from '../../../course/workspace/learner.ts'
@@ -17,9 +18,11 @@ import type { LwwDemoInvocation } from './command.ts'
 
 /** Runs per bar of the chart. Two standard errors are then about 3 points, beside a trend of 55. */
 const defaultTrials = 100
+/** A Go store takes far longer to simulate. The error grows to about 8 points, which still shows the trend. */
+const defaultGoTrials = 10
 
 export async function run({ options, context }: LwwDemoInvocation): Promise<number> {
-  const { trials = defaultTrials, json = false, mine = false } = options
+  const { json = false, mine = false } = options
   const config = parseRaceConfig(options)
   const sandbox = openSandbox(context)
   const track = loadTrack()
@@ -27,7 +30,10 @@ export async function run({ options, context }: LwwDemoInvocation): Promise<numb
   const stores = mine
     ? getLearnerStores(track, reference, requireLearner(context))
     : { lww: reference, vv: reference }
+  const hasGoStore = Object.values(stores).some(({ file }) => isGoFile(file))
+  const { trials = hasGoStore ? defaultGoTrials : defaultTrials } = options
   const progress = createProgressLog(context, 'measuring')
+  progress.show({ status: 'Running the race' })
   try {
     const demo = await runRace(config, stores, sandbox)
     context.signal.throwIfAborted()
