@@ -15,7 +15,13 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import { createRng } from '../../simulator/random.ts'
 import type { Fault, PlanDraft } from '../../simulator/trace/plan.ts'
 import { createHalvesFault } from './halves.ts'
-import { listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
+import {
+  listOwnSeeds,
+  measureEach,
+  type OwnProgramProblem,
+  type OwnRunner,
+  ownSeedCount,
+} from './own-runs.ts'
 
 /** Each node gets one value. Costs cover at least `costMs` from the first value, and idle traffic the `idleMs` after that. */
 export const broadcastLoad = {
@@ -27,7 +33,6 @@ export const broadcastLoad = {
   loss: 0.2,
   partitionMs: 3000,
   repairMs: 15_000,
-  crashes: 3,
 }
 
 export const broadcastFaults = ['loss', 'crash', 'restart', 'partition'] as const
@@ -61,13 +66,15 @@ const faultsFrom = writesFrom - 50
 const faultsTo = faultsFrom + broadcastLoad.partitionMs
 const idleFrom = faultsFrom + broadcastLoad.costMs
 
+/** `runs` is the number of runs behind each figure. Each run of `crash` takes down a different relay. */
 export async function measureBroadcastProgram(
   run: OwnRunner,
   contract: Contract,
   baseSeed: number,
+  runs: number = ownSeedCount,
 ): Promise<BroadcastFigures | OwnProgramProblem> {
   const { costMs, idleMs, loss, repairMs } = broadcastLoad
-  const seeds = listOwnSeeds(baseSeed)
+  const seeds = listOwnSeeds(baseSeed, runs)
   const faultFree = await measureEach(seeds, async (seed) => {
     const result = await run(seed, buildPlan(contract, seed, [], writesFrom + costMs + idleMs))
     return result && { ...measureRun(result), relays: listRelays(result) }
@@ -95,9 +102,7 @@ export async function measureBroadcastProgram(
   // A random node could be a leaf of the learner's tree, and the busiest node needn't be its center.
   const relays = faultFree.flatMap((sample) => sample.relays)
   const countRelayed = (node: string) => relays.filter((relay) => relay === node).length
-  const mainRelays = nodes
-    .toSorted((a, b) => countRelayed(b) - countRelayed(a))
-    .slice(0, broadcastLoad.crashes)
+  const mainRelays = nodes.toSorted((a, b) => countRelayed(b) - countRelayed(a)).slice(0, runs)
   const measureShare = (result: Run) => ({ delivered: measureCoverage(result) })
   const crashes = await measureEach(mainRelays, (node) =>
     runFault(baseSeed, { kind: 'crash', node, at: faultsFrom }, faultsTo, measureShare),

@@ -14,7 +14,13 @@ import { createRng } from '../../simulator/random.ts'
 import { listReadRequests } from '../../simulator/trace/plan.ts'
 import type { CrdtClient } from './crdt-clients.ts'
 import { createHalvesFault } from './halves.ts'
-import { listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
+import {
+  listOwnSeeds,
+  measureEach,
+  type OwnProgramProblem,
+  type OwnRunner,
+  ownSeedCount,
+} from './own-runs.ts'
 
 /** Costs cover `costMs` from the first update. Clients read `settleMs` after the last update or the heal. */
 export const crdtLoad = {
@@ -58,8 +64,9 @@ type CrdtProgram = { run: OwnRunner; contract: Contract; client: CrdtClient }
 export async function measureCrdtProgram(
   program: CrdtProgram,
   baseSeed: number,
+  runs: number = ownSeedCount,
 ): Promise<CrdtFigures | OwnProgramProblem> {
-  const seeds = listOwnSeeds(baseSeed)
+  const seeds = listOwnSeeds(baseSeed, runs)
   const costs = await measureEach(seeds, (seed) => measureCosts(program, seed))
   if (costs === undefined) return 'unfinished'
   if (costs.some(({ isComplete }) => !isComplete)) return 'wrong-reads'

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { pMapIterable } from 'p-map'
+import PQueue from 'p-queue'
 import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { runProgram } from '../../grading/lesson/programs.ts'
@@ -17,12 +19,12 @@ import {
   measureCrdtProgram,
   measureEscrowProgram,
 } from './own-crdts.ts'
-import type { OwnProgramProblem, OwnRunner } from './own-runs.ts'
+import { type OwnProgramProblem, type OwnRunner, ownSeedCount } from './own-runs.ts'
 
-export type OwnProgramRow<Figures> = { task: string; slug: string } & (
-  | { result: Figures }
-  | { result: null; problem: OwnProgramProblem }
-)
+export type OwnProgramRow<Figures> = { task: string; slug: string } & Measurement<Figures>
+
+/** A Go program takes far longer to simulate, so each of its figures is from one run, and `runs` says so. */
+type Measurement<Figures> = { result: Figures; runs?: 1 } | { result: null; problem: OwnProgramProblem }
 
 export type OwnComparison = {
   seed: number
@@ -65,11 +67,13 @@ export async function compareOwnPrograms(
       })
     const client = findCrdtClient(grader)
     if ('broadcast' in contract)
-      addJob(comparison.broadcasts, (run) => measureBroadcastProgram(run, contract, seed))
-    else if (client) addJob(comparison.crdts, (run) => measureCrdtProgram({ run, contract, client }, seed))
+      addJob(comparison.broadcasts, (run, runs) => measureBroadcastProgram(run, contract, seed, runs))
+    else if (client)
+      addJob(comparison.crdts, (run, runs) => measureCrdtProgram({ run, contract, client }, seed, runs))
     else if ('buy' in contract) addJob(comparison.escrow, (run) => measureEscrowProgram(run, contract, seed))
   }
   let finished = 0
+  onProgress?.({ finished, total: jobs.length })
   for await (const addRow of pMapIterable(jobs, (job) => job(), { concurrency: concurrentPrograms })) {
     addRow()
     onProgress?.({ finished: ++finished, total: jobs.length })
@@ -81,7 +85,13 @@ export function listOwnRows({ broadcasts, crdts, escrow }: OwnComparison): OwnPr
   return [...broadcasts, ...crdts, ...escrow]
 }
 
-type Measure<Figures> = (run: OwnRunner) => Promise<Figures | OwnProgramProblem>
+type Measure<Figures> = (run: OwnRunner, runs: number) => Promise<Figures | OwnProgramProblem>
+
+/**
+ * A runner spends about a second compiling each Go program that it's given. With no more programs than cores, a program's
+ * next run finds its own runner free, so each is compiled once.
+ */
+const goPrograms = new PQueue({ concurrency: availableParallelism() })
 
 /** Runs are deterministic, so the terminal UI measures a program again only after it has changed. */
 const knownFigures = new Map<string, unknown>()
@@ -94,21 +104,24 @@ async function measureFile<Figures>(
   planId: string,
   sandbox: ProgramRunner,
   measure: Measure<Figures>,
-) {
+): Promise<Measurement<Figures>> {
   if (!existsSync(file)) return fail('missing')
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') return fail('build-error')
   const key = `${planId} ${hashBundle(bundled)}`
-  if (knownFigures.has(key)) return { result: knownFigures.get(key) as Figures }
+  if (knownFigures.has(key)) return knownFigures.get(key) as Measurement<Figures>
   let hasStopped = false
-  const result = await measure(async (seed, plan) => {
+  const runOwn: OwnRunner = async (seed, plan) => {
     const run = await runProgram(bundled, toSeededPlan('mine', seed, plan), sandbox)
     if (run?.trace.end.kind === 'finished') return run
     hasStopped = true
     return undefined
-  })
+  }
+  const isGo = bundled.bundle.kind === 'go'
+  const result = await (isGo ? goPrograms.add(() => measure(runOwn, 1)) : measure(runOwn, ownSeedCount))
   if (typeof result === 'string') return fail(result as OwnProgramProblem)
+  const measurement: Measurement<Figures> = { result, ...(isGo && { runs: 1 }) }
   // A busy machine can stop a run that would finish next time.
-  if (!hasStopped) knownFigures.set(key, result)
-  return { result }
+  if (!hasStopped) knownFigures.set(key, measurement)
+  return measurement
 }

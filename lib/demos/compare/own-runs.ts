@@ -7,11 +7,12 @@ export type OwnRunner = (seed: number, plan: PlanDraft) => Promise<Run | undefin
 /** Why a program that once passed has no figures. `wrong-reads` means that it doesn't return what clients wrote. */
 export type OwnProgramProblem = 'other-language' | 'missing' | 'build-error' | 'unfinished' | 'wrong-reads'
 
+/** The runs behind each figure, unless the program is in Go. */
 export const ownSeedCount = 3
 
 /** Different values of `seed` share no runs. */
-export function listOwnSeeds(seed: number): number[] {
-  return Array.from({ length: ownSeedCount }, (_, run) => seed * ownSeedCount + run)
+export function listOwnSeeds(seed: number, runs: number): number[] {
+  return Array.from({ length: runs }, (_, run) => seed * ownSeedCount + run)
 }
 
 /**

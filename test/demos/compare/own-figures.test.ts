@@ -51,6 +51,26 @@ describe('a broadcast of 16 values to 16 nodes', () => {
     })
   })
 
+  it('runs each condition once if asked to, and still crashes the hub', async () => {
+    const runs: Run[] = []
+    const runner = createRunner((node) => {
+      installBroadcastHandlers(node, (message, src) => {
+        for (const peer of node.id === 'n7' ? node.peers : ['n7'])
+          if (peer !== src) node.send(peer, { type: 'broadcast', message })
+      })
+    }, runs)
+    const figures = await measureBroadcastProgram(runner, { broadcast: { message: 'value' }, read: {} }, 1, 1)
+    expect(runs.map(({ plan }) => plan.faults[0]?.kind)).toEqual([
+      undefined,
+      'crash',
+      'loss',
+      'crash',
+      'partition',
+    ])
+    // Without the hub, each of the other 15 nodes has only its own value.
+    expect(figures).toMatchObject({ delivered: { faultFree: 1, crash: expect.closeTo(1 / 15) } })
+  })
+
   it('finds the hub that relays every value', async () => {
     const figures = await measure((node) => {
       installBroadcastHandlers(node, (message, src) => {

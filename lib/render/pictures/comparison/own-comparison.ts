@@ -47,7 +47,7 @@ export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: Rende
         { text: `${formatMetric(idleMessages)}/s`, value: idleMessages },
       ],
       notes: [
-        `Means of ${ownSeedCount} runs on ${nodeCount} nodes, with ${latencyMs} ms per hop. ` +
+        `${describeRuns(broadcasts)} on ${nodeCount} nodes, with ${latencyMs} ms per hop. ` +
           `Programs that use a topology get a grid. Each node gets one value, ${everyMs} ms apart. ` +
           'Latency is the time until every node has a value.',
         `Costs include replies, and cover ${formatDuration(costMs)} or until the last delivery, whichever is later. ` +
@@ -79,7 +79,7 @@ export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: Rende
 }
 
 export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: RenderOptions): string[] {
-  const { loss, partitionMs, repairMs, crashes } = broadcastLoad
+  const { loss, partitionMs, repairMs } = broadcastLoad
   const shares = renderSection(
     {
       title: 'The share of values that arrived at the live nodes',
@@ -99,9 +99,7 @@ export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: Rend
           return { text, value: fraction, max: 1 }
         }),
       notes: [
-        'Worst crash: one node is down throughout, ' +
-          `and this is the worst of ${crashes} runs, one for each of the nodes that relayed the most deliveries. ` +
-          `The other columns are means of ${ownSeedCount} runs.`,
+        describeFaultRuns(broadcasts),
         'Restart: one node restarts empty after the last value, and only that node counts.',
         `Partition: the cluster is split in half for ${formatDuration(partitionMs)}. ` +
           `Programs have ${formatDuration(repairMs)} to repair a fault.`,
@@ -147,7 +145,7 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
         reAdded === undefined ? { text: '-' } : toShareCell(reAdded, reAdds),
       ],
       notes: [
-        `Means of ${ownSeedCount} runs on ${nodes} replicas. ` +
+        `${describeRuns(crdts)} on ${nodes} replicas. ` +
           `Each program gets ${updates} updates, ${everyMs} ms apart: new elements, writes or increments. ` +
           `Costs cover ${formatDuration(costMs)} without faults or removes.`,
         'Concurrent updates are made on opposite sides of a partition, where a store gets two writes to each key. ' +
@@ -170,6 +168,33 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
     style,
   )
   return crdts.length === 0 ? bounded : [...shared, '', ...bounded]
+}
+
+/** The tasks whose figures are each from one run, and whether those are all the tasks with figures. */
+function findSingleRuns(rows: OwnProgramRow<unknown>[]): { tasks: string[]; isAll: boolean } {
+  const measured = rows.filter(({ result }) => result !== null)
+  const tasks = measured.filter((row) => 'runs' in row).map(({ task }) => task)
+  return { tasks, isAll: tasks.length > 0 && tasks.length === measured.length }
+}
+
+function describeRuns(rows: OwnProgramRow<unknown>[]): string {
+  const { tasks, isAll } = findSingleRuns(rows)
+  if (isAll) return 'One run of each program'
+  const exceptions = tasks.length === 0 ? '' : ` (one run for ${formatFullList(tasks)}, in Go)`
+  return `Means of ${ownSeedCount} runs${exceptions}`
+}
+
+function describeFaultRuns(rows: OwnProgramRow<unknown>[]): string {
+  const { tasks, isAll } = findSingleRuns(rows)
+  if (isAll)
+    return 'Each figure is from one run. Worst crash: the node that relayed the most deliveries is down throughout.'
+  const exceptions =
+    tasks.length === 0 ? '' : ` For ${formatFullList(tasks)}, in Go, every figure is from one run.`
+  return (
+    'Worst crash: one node is down throughout, ' +
+    `and this is the worst of ${ownSeedCount} runs, one for each of the nodes that relayed the most deliveries. ` +
+    `The other columns are means of ${ownSeedCount} runs.${exceptions}`
+  )
 }
 
 type FigureSection<Figures> = {

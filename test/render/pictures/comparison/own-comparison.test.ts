@@ -44,3 +44,24 @@ it('splits a table that is too wide, and repeats the row names', () => {
 it.each([30, 40, 60, 80])('fits in %i columns', (width) => {
   expect(Math.max(...render(width).map((line) => line.length))).toBeLessThanOrEqual(width)
 })
+
+it('says which figures are from one run', () => {
+  const renderWithGo = (...tasks: string[]) => {
+    const mark = <Row extends { task: string }>(row: Row) =>
+      tasks.includes(row.task) ? { ...row, runs: 1 as const } : row
+    const { broadcasts, crdts } = ownComparison
+    const comparison = { ...ownComparison, broadcasts: broadcasts.map(mark), crdts: crdts.map(mark) }
+    return renderOwnComparison(comparison, plainStyle(80)).join(' ')
+  }
+  expect(renderWithGo()).not.toMatch(/Go|from one run/)
+
+  const mixed = renderWithGo('1.1', '2.1', '4.3')
+  expect(mixed).toContain('Means of 3 runs (one run for 1.1 and 2.1, in Go) on 16 nodes')
+  expect(mixed).toContain('For 1.1 and 2.1, in Go, every figure is from one run.')
+  expect(mixed).toContain('Means of 3 runs (one run for 4.3, in Go) on 5 replicas')
+
+  // 2.3 has no figures, so it doesn't count.
+  const allGo = renderWithGo('1.1', '1.2', '2.1', '4.2', '4.3', '4.4')
+  expect(allGo).toContain('One run of each program on 16 nodes')
+  expect(allGo).not.toContain('3 runs')
+})
