@@ -46,7 +46,7 @@ export async function announceEnding(
 ) {
   if (workspace === undefined) return
   context.print('', context.style.paint('strong', 'That completes the track.'))
-  await (await import('../../printing/print-ending.ts')).printEnding(workspace, context, sandbox)
+  await (await import('../../programs/print-ending.ts')).printEnding(workspace, context, sandbox)
 }
 
 /** Records a pass whose debrief is interrupted. */

@@ -37,7 +37,7 @@ export async function run({ context }: Invocation): Promise<number> {
   }
   const next = entries.find(({ status }) => status !== 'passed')
   if (next === undefined)
-    await (await import('../../printing/print-ending.ts')).printEnding(learner.workspace, context)
+    await (await import('../../programs/print-ending.ts')).printEnding(learner.workspace, context)
   else print('', ...wrapIndented('Next: ', suggestNextAction(next, learner), style.width))
   return 0
 }

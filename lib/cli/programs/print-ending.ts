@@ -2,10 +2,10 @@ import type { Workspace } from '../../course/workspace/workspace.ts'
 import { formatOwnProgress } from '../../render/pictures/comparison/own-comparison.ts'
 import { renderEnding } from '../../render/print/ending-text.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { withStatus } from '../printing/with-status.ts'
 import type { CliContext } from '../process/context.ts'
-import { loadEnding } from '../programs/load-ending.ts'
-import { openSandbox } from '../programs/open-sandbox.ts'
-import { withStatus } from './with-status.ts'
+import { loadEnding } from './load-ending.ts'
+import { openSandbox } from './open-sandbox.ts'
 
 export async function printEnding(
   workspace: Workspace,
