@@ -53,7 +53,7 @@ function findViolation(grader: Grader, run: Run) {
 export async function loadBuggyPrograms(task: string): Promise<(slug: string) => ProgramMain> {
   const folder = new URL(`../../solutions/${task}/mistakes/`, import.meta.url)
   const programs = new Map<string, ProgramMain>()
-  for (const file of readdirSync(folder)) {
+  for (const file of readdirSync(folder).filter((name) => /\.[jt]s$/.test(name))) {
     const { default: main } = (await import(new URL(file, folder).href)) as { default: ProgramMain }
     programs.set(file.replace(/\.[jt]s$/, ''), main)
   }

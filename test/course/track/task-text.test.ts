@@ -56,12 +56,15 @@ describe('Markdown files in exercises/', () => {
   it.each(files.filter((file) => file.endsWith('.md')).sort())(
     '%s has no code block that would wrap',
     (file) => {
-      const [, ...blocks] = readFileSync(join(exercisesFolder, file), 'utf8').split(/^ *```.*$/m)
-      const fenced = blocks
-        .filter((_, index) => index % 2 === 0)
-        .join('')
-        .split('\n')
-      expect(fenced.filter((line) => stringWidth(line) > getMaxCodeWidth(file))).toEqual([])
+      const blocks = readFileSync(join(exercisesFolder, file), 'utf8').matchAll(
+        /^ *```(.*)\n((?:.*\n)*?) *```/gm,
+      )
+      const tooWide = [...blocks].flatMap(([, language, code = '']) => {
+        // A Go handler's signature alone is wider than the narrowest terminal.
+        const maxWidth = language === 'go' ? 78 : getMaxCodeWidth(file)
+        return code.split('\n').filter((line) => stringWidth(line.replaceAll('\t', '  ')) > maxWidth)
+      })
+      expect(tooWide).toEqual([])
     },
   )
 })

@@ -17,7 +17,7 @@ function installFakeGo(version: string, { failsToSwitch = false } = {}): string 
 case "$1 $2" in
   'version ') echo 'go version ${version} linux/amd64' ;;
   'env -json') ${failsToSwitch} && exit 1; echo '{ "GOROOT": "'$PWD'", "GOCACHE": "'$PWD'", "GOMODCACHE": "/modules", "GOVERSION": "${version}" }' ;;
-  'list -deps') echo '{ "Dir": "'$PWD'" }' ;;
+  'list -deps') echo '{ "Name": "main", "Dir": "'$PWD'" }' ;;
   'build -o') printf '${version}' >> builds; : > "$3" ;;
 esac`,
   })
