@@ -441,7 +441,10 @@ const routes: Record<string, string[]> = {
   actions: [':'],
 }
 
-it.each(screens.map(({ kind }) => kind))('grades a save of each task from the %s screen', async (kind) => {
+/** Only a Go program has a race check, and these journeys use TypeScript. That screen's own tests cover a save. */
+const reachableScreens = screens.map(({ kind }) => kind).filter((kind) => kind !== 'races')
+
+it.each(reachableScreens)('grades a save of each task from the %s screen', async (kind) => {
   const route = routes[kind]
   assert(route, 'every screen has a route')
   const arrive = command(

@@ -107,6 +107,21 @@ it('is stopped by a save', async () => {
   expect(checks.map(({ signal }) => signal.aborted)).toEqual([true])
 })
 
+it('lets a save be graded while it is open', async () => {
+  let gradings = 0
+  const grade = gradeAs({ ...debriefedReport, file })
+  const { press, save } = await openResult(debriefedReport, {
+    grade: (...args) => {
+      gradings++
+      return grade(...args)
+    },
+  })
+  await press('R')
+  const before = gradings
+  await save()
+  expect(gradings).toBe(before + 1)
+})
+
 it("shows a race's two lines, edits the learner's, and keeps the pass", async () => {
   const { press, checks, after, leaveRequests } = await openResult()
   await press('R')
