@@ -52,7 +52,7 @@ describe.skipIf(!(await hasGoToolchain()))('Go in a real terminal', () => {
     const reply = (value: string) =>
       stub.replace(
         /return maelstrom\.NewRPCError.*\n.*/,
-        `return n.Reply(msg, map[string]any{"type": "echo_ok", "echo": ${value}})`,
+        `return s.node.Reply(msg, map[string]any{"type": "echo_ok", "echo": ${value}})`,
       )
     const line =
       reply('req.Typo')
