@@ -52,7 +52,7 @@ it.each(tasks)(
   "shows a valid example of each request and reply in task $number's Goal",
   ({ task, grader }) => {
     const text = readFileSync(join(task.folder, 'README.md'), 'utf8')
-    const [, block = ''] = /## Goal.*?```ts\n(.*?)```/s.exec(text) ?? []
+    const [, block = ''] = /## Goal.*?```json5\n(.*?)```/s.exec(text) ?? []
     const literals = block.replace(/ *\/\/.*/g, '').match(/\{ type:.*?\}$/gms) ?? []
     const examples = literals.map((literal): Body => runInNewContext(`(${literal})`))
     const replies = Object.values(grader.replySchemas).map(({ type, fields }) => [type, fields])
