@@ -1,4 +1,4 @@
-import path from 'node:path'
+import { formatSourcePath } from '../../common/file-name.ts'
 import type { CallExcerpt, ExcerptFunction } from '../../report/explanation.ts'
 import { shortenFunction } from '../../report/shorten-function.ts'
 import type { CodeLine, RecordedCall } from '../../runtime/program/code-recording.ts'
@@ -113,8 +113,7 @@ function buildExcerpt(
   }
   functions.unshift(...source.listConstants(functions.flat()).map((line) => [line]))
 
-  const nameFile = ({ file }: CodeLine) =>
-    path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/')
+  const nameFile = ({ file }: CodeLine) => formatSourcePath(file, recording)
   const findSkipped = (line: IndexedLine) => {
     const ranges = listSkippedRanges(line, call, recording.outlines).sort(
       (a, b) => a.from - b.from || b.to - a.to,

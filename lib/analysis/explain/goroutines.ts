@@ -1,10 +1,10 @@
 // A Go node that fails to reply or to send may have a goroutine that can't continue. This says where the goroutines were
 // waiting when the check failed. Go doesn't record who holds a mutex, so no text claims to know that.
 
-import path from 'node:path'
 import { sortBy } from 'es-toolkit/array'
 import { groupBy } from '../../common/collections.ts'
 import { escapeText } from '../../common/escape.ts'
+import { formatSourcePath } from '../../common/file-name.ts'
 import type { CallExcerpt, ExplainedEvent } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
 import type {
@@ -218,10 +218,7 @@ function hasRunSince(
 }
 
 function locate({ file, line }: CodeLine, { recording }: CallIndex): string {
-  return formatLocation({
-    file: path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/'),
-    line,
-  })
+  return formatLocation({ file: formatSourcePath(file, recording), line })
 }
 
 function describeGroup(group: Group, at: number, subject: Subject, calls: CallIndex) {

@@ -1,4 +1,4 @@
-import path from 'node:path'
+import { formatSourcePath } from '../../common/file-name.ts'
 import type { BundleResult, GoBundle } from '../program/bundle.ts'
 import { locateGoFrames } from '../program/go-frames.ts'
 import type { ProgramKind } from './kind.ts'
@@ -15,17 +15,14 @@ export const go: ProgramKind<GoBundle> = {
   },
   identify: ({ sourceHash }) => sourceHash,
   identifyBuild: ({ sourceHash }) => sourceHash,
-  listSources: (bundle) => new Map(bundle.sources.map(({ file, text }) => [nameFile(file, bundle), text])),
+  listSources: (bundle) =>
+    new Map(bundle.sources.map(({ file, text }) => [formatSourcePath(file, bundle), text])),
   locateFrames: locateGoFrames,
-  nameFile,
+  nameFile: formatSourcePath,
   prepareRecording: async (bundle, options) =>
     (await import('../recording/record-go.ts')).prepareGoRecording(bundle, options),
 }
 
 export async function buildForGo(file: string): Promise<BundleResult<GoBundle>> {
   return (await import('../build/go-build.ts')).buildGo(file)
-}
-
-function nameFile(file: string, bundle: GoBundle): string {
-  return path.relative(path.dirname(bundle.file), file).replaceAll(path.sep, '/')
 }

@@ -1,16 +1,15 @@
-import path from 'node:path'
 import type { CallIndex } from '../../../analysis/explain/calls.ts'
 import { findMarkedLines } from '../../../analysis/explain/marked-lines.ts'
 import { listSkippedRanges } from '../../../analysis/explain/source-index.ts'
 import { annotateCall } from '../../../analysis/explain/wording.ts'
+import { formatSourcePath } from '../../../common/file-name.ts'
 import type { CodeLine, RecordedCall } from '../../../runtime/program/code-recording.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSourceLine } from './code.ts'
 import { toOneLine } from './row.ts'
 
-/** A file's path from the program's folder, because two packages may have files of the same name. */
 export function nameSourceFile(file: string, { recording }: CallIndex): string {
-  return toOneLine(path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/'))
+  return toOneLine(formatSourcePath(file, recording))
 }
 
 /** The whole program, marked with what one call did. `focusRow` has the line `focus`. */
