@@ -174,7 +174,7 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
 
   it.each([
     ['index', 'known[len(known)+3]', /^n1 .*index out of range \[3\] with length 0$/],
-    ['lock', 'lock.Lock()\n\t\t}', /^n1 .*all goroutines are asleep - deadlock!$/],
+    ['lock', 'lock.Lock()\n\t\t}', /^n1 .*all goroutines are asleep - deadlock$/],
   ])('reports the error and line when "%s" crashes it', async (type, snippet, pattern) => {
     const { end } = await run(request(5, 'n1', type))
     const location = { file: 'main.go', line: lineOf(snippet) }
