@@ -11,18 +11,15 @@ import { spawnWorkbench, track } from '../cli/workbench.ts'
 
 const cwd = join(findPackageRoot(), 'solutions')
 
-/** The stars that need long strings, by task. A Go node gets only integers. */
-const unavailableStars: Record<string, string> = {
-  '2.4': 'Repairing 3 values out of 2,000 costs at most 20% as much as sending them all',
-  '3.3': 'Long values take at most 1.5 times the bytes that the tree alone needs',
-}
-
-async function gradeFile(number: string, file: string) {
-  const { code, stdout, stderr } = await spawnWorkbench(['grade', number, '--file', file, '--json'])
-  expect(code, stderr + stdout).toBe(0)
-  const { verdict, checks }: Report = JSON.parse(stdout).reports[0]
-  const stars = checks.filter(({ required, status }) => !required && status === 'passed')
-  return { verdict, stars: stars.map(({ name }) => name) }
+/** The stars that the lesson's design earns in TypeScript, apart from 2.4's and 3.3's, which need long strings. */
+const earnedStars: Record<string, string[]> = {
+  '1.1': ['no-echo'],
+  '1.5': ['partition-traffic'],
+  '3.2': ['no-resends'],
+  '5.1': ['message-size'],
+  '5.2': ['normal-model'],
+  '5.4': ['pooled-sales'],
+  '5.6': ['fairness'],
 }
 
 it("builds the solutions with the Go version and the library of a learner's module", () => {
@@ -39,10 +36,12 @@ describe.skipIf(!(await hasGoToolchain()))('the Go solutions', () => {
   })
 
   it.each(allTasks(track))("pass $number, with the TypeScript solution's stars", async (task) => {
-    const { stars } = await gradeFile(task.number, solutionFile(task))
-    expect(await gradeFile(task.number, solutionFile(task, 'go'))).toEqual({
-      verdict: 'passed',
-      stars: stars.filter((name) => name !== unavailableStars[task.number]),
-    })
+    const args = ['grade', task.number, '--file', solutionFile(task, 'go'), '--json']
+    const { code, stdout, stderr } = await spawnWorkbench(args)
+    expect(code, stderr + stdout).toBe(0)
+    const { verdict, checks }: Report = JSON.parse(stdout).reports[0]
+    const stars = checks.filter(({ required, status }) => !required && status === 'passed')
+    expect(verdict).toBe('passed')
+    expect(stars.map(({ id }) => id)).toEqual(earnedStars[task.number] ?? [])
   })
 })
