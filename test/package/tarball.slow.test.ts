@@ -80,7 +80,7 @@ describe('the installed package', () => {
       expect(await print('solution', number, '--spoil')).toContain(
         readFileSync(programPath(number, 'solution.go'), 'utf8'),
       )
-    expect(await print('mistakes', 'no-dedup')).toContain('if !s.seen[req.Message] {')
+    expect(await print('mistakes', 'no-dedup')).toContain('isNew := !s.seen[req.Message]')
   })
 
   it('includes no source maps', async () => {

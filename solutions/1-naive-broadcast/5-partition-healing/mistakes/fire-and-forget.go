@@ -41,9 +41,10 @@ func (s *server) handleBroadcast(msg maelstrom.Message) error {
 		return err
 	}
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	if !s.seen[req.Message] {
-		s.seen[req.Message] = true
+	isNew := !s.seen[req.Message]
+	s.seen[req.Message] = true
+	s.mu.Unlock()
+	if isNew {
 		s.forward(req.Message, msg.Src)
 	}
 	if req.MsgID == 0 {
@@ -53,7 +54,10 @@ func (s *server) handleBroadcast(msg maelstrom.Message) error {
 }
 
 func (s *server) forward(value int, sender string) {
-	for _, id := range s.neighbors {
+	s.mu.Lock()
+	neighbors := s.neighbors
+	s.mu.Unlock()
+	for _, id := range neighbors {
 		if id != sender {
 			s.node.Send(id, broadcast{Type: "broadcast", Message: value})
 		}

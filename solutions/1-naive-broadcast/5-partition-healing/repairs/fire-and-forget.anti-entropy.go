@@ -32,7 +32,10 @@ func main() {
 	n.Handle("read", s.handleRead)
 	n.Handle("broadcast", s.handleBroadcast)
 	n.Handle("sync", s.handleSync)
-	go s.syncForever()
+	n.Handle("init", func(maelstrom.Message) error {
+		go s.syncForever()
+		return nil
+	})
 	if err := n.Run(); err != nil {
 		log.Fatal(err)
 	}
@@ -44,9 +47,10 @@ func (s *server) handleBroadcast(msg maelstrom.Message) error {
 		return err
 	}
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	if !s.seen[req.Message] {
-		s.seen[req.Message] = true
+	isNew := !s.seen[req.Message]
+	s.seen[req.Message] = true
+	s.mu.Unlock()
+	if isNew {
 		s.forward(req.Message, msg.Src)
 	}
 	if req.MsgID == 0 {
@@ -56,7 +60,10 @@ func (s *server) handleBroadcast(msg maelstrom.Message) error {
 }
 
 func (s *server) forward(value int, sender string) {
-	for _, id := range s.neighbors {
+	s.mu.Lock()
+	neighbors := s.neighbors
+	s.mu.Unlock()
+	for _, id := range neighbors {
 		if id != sender {
 			s.node.Send(id, broadcast{Type: "broadcast", Message: value})
 		}
@@ -67,10 +74,11 @@ func (s *server) syncForever() {
 	for range time.Tick(500 * time.Millisecond) {
 		s.mu.Lock()
 		body := map[string]any{"type": "sync", "messages": s.values()}
-		for _, id := range s.neighbors {
+		neighbors := s.neighbors
+		s.mu.Unlock()
+		for _, id := range neighbors {
 			s.node.Send(id, body)
 		}
-		s.mu.Unlock()
 	}
 }
 

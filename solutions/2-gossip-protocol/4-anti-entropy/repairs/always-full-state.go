@@ -48,9 +48,7 @@ func main() {
 
 func (s *server) exchangeForever() {
 	for range time.Tick(450 * time.Millisecond) {
-		s.mu.Lock()
 		body := exchange{Type: "sync", Digest: s.digest()}
-		s.mu.Unlock()
 		if peer := s.pickPeer(); peer != "" {
 			s.node.Send(peer, body)
 		}
@@ -63,10 +61,10 @@ func (s *server) handleExchange(msg maelstrom.Message) error {
 		return err
 	}
 	s.mu.Lock()
-	defer s.mu.Unlock()
 	for _, value := range req.Messages {
 		s.seen[value] = true
 	}
+	s.mu.Unlock()
 	if req.Type == "sync" && req.Digest != s.digest() {
 		s.node.Send(msg.Src, exchange{Type: "mismatch", Messages: s.values()})
 	}
@@ -82,31 +80,27 @@ func (s *server) handleBroadcast(msg maelstrom.Message) error {
 		return err
 	}
 	s.mu.Lock()
-	defer s.mu.Unlock()
 	s.seen[req.Message] = true
+	s.mu.Unlock()
 	return s.node.Reply(msg, map[string]any{"type": "broadcast_ok"})
 }
 
 func (s *server) handleDigest(msg maelstrom.Message) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	return s.node.Reply(msg, exchange{Type: "digest_ok", Digest: s.digest()})
 }
 
-// digest needs s.mu to be held.
 func (s *server) digest() string {
 	sum := sha256.Sum256(fmt.Append(nil, s.values()))
 	return fmt.Sprintf("%x", sum[:8])
 }
 
 func (s *server) handleRead(msg maelstrom.Message) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	return s.node.Reply(msg, map[string]any{"type": "read_ok", "messages": s.values()})
 }
 
-// values needs s.mu to be held.
 func (s *server) values() []int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	values := slices.AppendSeq([]int{}, maps.Keys(s.seen))
 	slices.Sort(values)
 	return values

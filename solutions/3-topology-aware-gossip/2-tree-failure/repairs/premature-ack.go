@@ -58,12 +58,12 @@ func main() {
 
 func (s *server) handleBroadcast(msg maelstrom.Message, req broadcast) error {
 	req.Origin = s.node.ID()
-	s.forward(req, msg.Src)
 	for _, id := range s.node.NodeIDs() {
 		if id != req.Origin {
 			s.expectAck(id, req.Message, []string{id})
 		}
 	}
+	s.forward(req, msg.Src)
 	return s.node.Reply(msg, map[string]any{"type": "broadcast_ok"})
 }
 
