@@ -39,7 +39,7 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     const { report, hint } = await gradeWithBug(bug)
     expect(report).toMatch(phrase)
     expect(report).toContain(` ${findCommentedLine(source, markedLine)}▌`)
-    expect(report).not.toMatch(/Missing reply|has a return/)
+    expect(report).not.toMatch(/Missing reply|returns the reply/)
     expect(hint).toContain(lockTopic)
   })
 

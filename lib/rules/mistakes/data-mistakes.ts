@@ -10,7 +10,7 @@ export const dataMistakes = {
     slug: 'object-as-map',
     title: 'Plain object used as a map',
     cause:
-      'Every plain object inherits "constructor" and "toString", ' +
+      'In JavaScript, every plain object inherits "constructor" and "toString", ' +
       'and assigning to "__proto__" changes its prototype instead of adding a key.',
     fix:
       'Use a Map or a Set, because {} already has this property. ' +
@@ -23,7 +23,7 @@ export const dataMistakes = {
     cause:
       'The usual reason is a truthiness test, such as "if (value)" or "value || …", which rejects 0, "", false and null. ' +
       'In Go, it\'s an "omitempty" tag.',
-    fix: '`if (value)`, `||` and encoders that omit empty fields take this value for missing. Test for presence instead.',
+    fix: "`if (value)`, `||` and Go's `omitempty` take this value for missing. Test for presence instead.",
     exampleTask: '0.1',
   },
   coerced: {
@@ -31,7 +31,7 @@ export const dataMistakes = {
     title: 'Numbers and strings are mixed up',
     cause:
       '1 and "1" are different values. They collide if the program converts one to the other, as an object key does.',
-    fix: 'Object keys, conversions, joins and loose equality mix up numbers and strings. Store values as they are, or as JSON.',
+    fix: "JavaScript's object keys, conversions, joins and loose equality mix up numbers and strings. Store values as they are, or as JSON.",
     exampleTask: '1.1',
   },
   'near-duplicate': {

@@ -11,9 +11,9 @@ export const divisionByZero = ({ requestType, ratioField: field, denominatorType
   title: "A metric isn't a finite number",
   cause:
     'The node may divide by its number of client writes, which is zero at first. ' +
-    'Arithmetic on undefined also gives NaN. ' +
+    'In JavaScript, arithmetic on undefined also gives NaN. ' +
     "JSON can't represent NaN or Infinity.",
-  fix: 'If it divides by the number of client writes, report 0 until the first one. Otherwise, look for an undefined operand.',
+  fix: 'If it divides by the number of client writes, report 0 until the first one. Otherwise, look for another zero divisor, or a missing operand.',
   exampleTask: '2.5',
   explainsCrashes: true,
   /** Detects a ratio that came out as NaN or Infinity while its denominator was still zero. */

@@ -8,7 +8,7 @@ export const missingReply: Mistake = {
   title: 'Missing reply',
   cause:
     'The node handles a request without replying, or never finishes handling it, so the client times out.',
-  fix: 'Reply to every request, even a repeated one. If your handlers return their replies, check that each path has a return.',
+  fix: 'Reply to every request, even a repeated one. Check that each path returns the reply, or in Go calls Reply.',
   exampleTask: '0.1',
   /** Detects a documented request that was delivered but never got a reply. */
   *evidence(run) {

@@ -8,7 +8,7 @@ export const mistakes: Mistake[] = [
     cause:
       "The message's in_reply_to is missing or wrong. A one-way send doesn't set that field. " +
       'A client can have several requests pending, so it ignores messages without the right in_reply_to.',
-    fix: "Send echo_ok as a reply, which gets the request's msg_id as its in_reply_to. If your handlers return their replies, return it.",
+    fix: "Send echo_ok as a reply, which gets the request's msg_id as its in_reply_to. Return it, or in Go call Reply.",
     *evidence(run) {
       for (const operation of run.requests('echo').filter(({ reply }) => !reply)) {
         const { client, node, request, invokedAt } = operation

@@ -32,7 +32,7 @@ export function TabPanes({ play }: { play: PlayState }) {
     case 'Program': {
       const listing = play.challenge?.listing
       return (
-        <Pane title="The program, without its comments" isFocused>
+        <Pane title="The program, in TypeScript, without its comments" isFocused>
           <ScrollText render={(style) => (listing ? renderListing(listing, style) : [])} />
         </Pane>
       )
