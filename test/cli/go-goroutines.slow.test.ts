@@ -24,6 +24,7 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
   it.each([
     ['forgotten-unlock', /waiting for a mutex at main\.go:\d+/, 'learn locks'],
     ['lock-across-rpc', `waiting for a reply at ${locate('waits for a peer')}`, 'waits for a peer'],
+    ['locks-twice', `broadcast handler is waiting for a mutex at ${locate('count locks')}`, 'learn locks'],
     ['read-leaks-lock', `waiting for a mutex at ${locate('read locks')}`, 'read locks'],
     [
       'blocked-init',

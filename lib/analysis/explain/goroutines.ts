@@ -95,10 +95,12 @@ export function findStuckGoroutines(
   const peers = own.some(([{ waitsFor }]) => waitsFor === 'reply')
     ? groups.filter(([first]) => first.node !== node && first.waitsFor === 'mutex').slice(0, 1)
     : []
-  const isWorthShowing = ([first]: Group) =>
-    !(isLock && first.waitsFor === 'mutex') && (first.waitsFor !== 'sleep' || first.handles !== undefined)
-  const others = (lead && isUnanswered ? own : stalled).filter(isWorthShowing)
   const lockedBy = lead?.[0].lockedBy
+  const isWorthShowing = ([first]: Group) =>
+    isLock && first.waitsFor === 'mutex'
+      ? lockedBy !== undefined && isPastLine(first, lockedBy.line, calls)
+      : first.waitsFor !== 'sleep' || first.handles !== undefined
+  const others = (lead && isUnanswered ? own : stalled).filter(isWorthShowing)
   const busy = others.filter(([first]) => !mayBeIdle(first) && !isBackground(first, calls))
   const suspects = lockedBy?.isLeftLocked || (isLock && busy.length > 0) ? busy : others
   const shown = [...new Set([...(lead ? [lead] : []), ...suspects, ...(isLock ? [] : peers)])].slice(
@@ -202,6 +204,12 @@ function isBackground(goroutine: WaitingGoroutine, calls: CallIndex): boolean {
   const [line] = calls.source.listInOrder(goroutine.frames)
   const setup = calls.callsOf(goroutine.node).findLast((call) => calls.isSetup(call))
   return /^for .*\brange\b/.test(line?.code ?? '') || !hasRunSince(setup ?? -1, goroutine, calls)
+}
+
+/** Whether a goroutine is further on in the function that has this line. After a `Lock`, it may be locking the mutex again. */
+function isPastLine({ frames }: WaitingGoroutine, start: CodeLine, { source }: CallIndex): boolean {
+  const [code = []] = source.listFunctions({ activity: '', lines: [start] })
+  return source.listInOrder(frames).some((frame) => frame.line > start.line && code.includes(frame))
 }
 
 /** Whether the function in which a goroutine waits has run after a time or a call. */

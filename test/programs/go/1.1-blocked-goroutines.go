@@ -38,9 +38,18 @@ func learn(value int) (peers []string) {
 			n.SyncRPC(context.Background(), peer, body{"type": "broadcast", "message": value}) // waits for a peer
 		}
 	}
+	if bug == "locks-twice" {
+		log.Print(count())
+	}
 	peers = neighbors
 	mu.Unlock()
 	return peers
+}
+
+func count() int {
+	mu.Lock() // count locks
+	defer mu.Unlock()
+	return len(values)
 }
 
 func broadcast(msg maelstrom.Message) error {
