@@ -77,7 +77,7 @@ function toAccesses(stacks: Stack[]): RacingAccess[] | undefined {
     const frame = visible[index]
     if (frame === undefined) return []
     const access = { kind, file: frame.file, line: frame.line }
-    if (!isAuthored(frame) && omitsReader(frames)) return []
+    if (omitsReader(frames) && (!isAuthored(frame) || /\.gowrap\d+$/.test(frame.name))) return []
     if (!isAuthored(frame)) return [{ ...access, libraryFunction: getShortName(frame) }]
     return [{ ...access, ...(callee && { callee: getShortName(callee) }) }]
   })
@@ -86,7 +86,7 @@ function toAccesses(stacks: Stack[]): RacingAccess[] | undefined {
 
 /**
  * In a report on a plain `m[key]`, Go leaves out the function that contains it. If that was a handler, only the library's
- * frames remain, and the library didn't make the access.
+ * frames remain. If a `go` statement started it, only that line remains. Neither made the access.
  */
 const omitsReader = (frames: Frame[]): boolean => frames[1]?.name.startsWith('runtime.mapaccess1') === true
 
