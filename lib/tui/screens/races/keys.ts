@@ -9,11 +9,16 @@ import { isGoTask, listOwnAccesses, startRaceCheck } from './state.ts'
 
 const checkRaces = bind('races', startRaceCheck, 'Look for data races, outside the sandbox', 'races')
 
+/** A grading takes every core, which would keep the check from sending its requests in bursts. */
+function describeRegrading({ regrading }: TaskState): string | false {
+  return regrading === 'running' && "Grading hasn't finished."
+}
+
 /** The key that checks a result for races. There's none without the extras, or for a language other than Go. */
 export function listRaceKeys(task: TaskState, { canCheckRaces }: AppState): KeyBinding[] {
   if (!canCheckRaces || !isGoTask(task)) return []
   const reason = task.run?.outcome.kind === 'running' ? "Grading hasn't finished." : 'Pass this task first.'
-  return [unless(!hasPassed(task.run) && reason, checkRaces)]
+  return [unless(hasPassed(task.run) ? describeRegrading(task) : reason, checkRaces)]
 }
 
 /** The editor opens at the race, if the program as it is now has one. */
@@ -29,7 +34,10 @@ export function getRacesKeymap(state: AppState): Keymap {
   const bindings = [
     ...(isChecking ? [bind('back', 'back', 'Cancel the check', 'cancel')] : []),
     bindRaceEdit(task, state) ?? bindEdit(task, state),
-    unless(isChecking && 'The check is already running.', { ...checkRaces, label: 'check again' }),
+    unless(isChecking ? 'The check is already running.' : describeRegrading(task), {
+      ...checkRaces,
+      label: 'check again',
+    }),
     ...(isChecking ? [] : [back]),
     ...appKeys,
     ...scrolling,

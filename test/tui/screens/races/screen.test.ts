@@ -122,6 +122,22 @@ it('lets a save be graded while it is open', async () => {
   expect(gradings).toBe(before + 1)
 })
 
+it("doesn't start while a save is being graded", async () => {
+  const first = gradeAs({ ...debriefedReport, file })
+  const regrading = Promise.withResolvers<void>()
+  let isSaved = false
+  const { press, checks, save } = await openResult(debriefedReport, {
+    grade: (...args) => (isSaved ? regrading.promise.then(() => first(...args)) : first(...args)),
+  })
+  await press('R')
+  isSaved = true
+  await save()
+  expect(await press('R')).toContain("Grading hasn't finished.")
+  expect(await press('esc', 'R')).toContain("Grading hasn't finished.")
+  expect(checks).toHaveLength(1)
+  regrading.resolve()
+})
+
 it("shows a race's two lines, edits the learner's, and keeps the pass", async () => {
   const { press, checks, after, leaveRequests } = await openResult()
   await press('R')
