@@ -1,13 +1,17 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { loadEnding } from '../../lib/cli/programs/load-ending.ts'
 import { createServices } from '../../lib/cli/tui-services/services.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { addStubs } from '../../lib/course/workspace/create.ts'
 import { chooseProgram } from '../../lib/course/workspace/current-program.ts'
+import { appendEntry } from '../../lib/course/workspace/journal.ts'
 import { resolveSubmission } from '../../lib/course/workspace/submission.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
+import { renderTrackProgress } from '../../lib/render/print/ending-text.ts'
 import { findCredit } from '../../lib/submission/credit.ts'
+import { plainStyle } from '../render/style.ts'
 import { createCapturingContext } from './harness/context.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, programPath, track } from './workbench.ts'
@@ -71,6 +75,23 @@ it('gives the terminal UI the solution and the top mistakes in Go', async () => 
   const top = (await services.studyTexts()).mistakes.filter(({ diff }) => diff)
   expect(top).toHaveLength(5)
   for (const { slug, diff } of top) expect(JSON.stringify(diff), slug).toMatch(/\bs\.(seen|store|mu|node)\b/)
+})
+
+it("doesn't suggest a star that Go can't earn", async () => {
+  const workspace = await createGoWorkspace()
+  for (const task of ['2.3', '2.4', '3.3'])
+    appendEntry(workspace, {
+      kind: 'attempt',
+      task,
+      at: '2027-01-02T00:00:00.000Z',
+      verdict: 'passed',
+      stars: 0,
+      seed: 1,
+      program: 'deleted.go',
+    })
+  const unused = { run: async () => {} }
+  const { entries } = await loadEnding(workspace, unused, {})
+  expect(renderTrackProgress(entries, plainStyle(200)).join(' ')).toContain('remaining stars, in 2.3:')
 })
 
 it("doesn't count our Go solution as the learner's", () => {

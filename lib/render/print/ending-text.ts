@@ -7,9 +7,13 @@ import { formatInlineCommand, wrap, wrapIndented } from '../format/text.ts'
 import { renderOwnComparison } from '../pictures/comparison/own-comparison.ts'
 import type { TrackEntry } from './track-text.ts'
 
-/** `entries` covers every task. `maxStars` and `allChallenges` are what a task offers. */
+/** `entries` covers every task. `maxStars` and `allChallenges` are what a task offers. Go can't earn `unreachableStars` of them. */
 export type Ending = {
-  entries: (TrackEntry & { maxStars: number; allChallenges?: string[] | undefined })[]
+  entries: (TrackEntry & {
+    maxStars: number
+    unreachableStars?: number
+    allChallenges?: string[] | undefined
+  })[]
   comparison: OwnComparison
 }
 
@@ -37,7 +41,10 @@ export function renderTrackProgress(entries: Ending['entries'], style: RenderOpt
   const availableStars = sum(required.map(({ maxStars }) => maxStars))
   const stars = `${earnedStars} of ${availableStars} stars`
   const missed = required
-    .filter(({ status, stars, maxStars }) => status === 'passed' && stars < maxStars)
+    .filter(
+      ({ status, stars, maxStars, unreachableStars = 0 }) =>
+        status === 'passed' && stars < maxStars - unreachableStars,
+    )
     .map(({ task }) => task.number)
   const extra = entries.find(
     ({ task, status }) => isOptional(task) && task.subtrack.number > 0 && status !== 'passed',
