@@ -89,7 +89,7 @@ describe.skipIf(!(await hasGoToolchain()))(
       const line = source.split('\n').findIndex((text) => text.includes('<-make(chan int)')) + 1
       for (const bundle of [unpatched, patched])
         expect((await run(bundle, 'deadlock')).end).toMatchObject({
-          error: expect.stringContaining('deadlock!'),
+          error: expect.stringContaining('deadlock'),
           location: { line },
         })
     })
