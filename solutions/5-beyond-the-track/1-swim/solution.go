@@ -4,7 +4,9 @@
 // a suspect and has 10 s to refute the suspicion by incrementing its
 // incarnation number. Membership updates piggyback on pings and acks.
 //
-// This assumes that init lists every node that will ever be a member.
+// This assumes that init lists every node that will ever be a member. The
+// library keeps the callback of each ping that gets no reply, so a long-lived
+// node would match acks to pings itself.
 package main
 
 import (

@@ -146,7 +146,8 @@ func (s *server) seatsLeft() int {
 }
 
 // requestSeats returns once the peer's grant is recorded, or after askTimeout.
-// Unlike SyncRPC, the callback also takes a reply that comes later.
+// Unlike SyncRPC, the callback also takes a reply that comes later. If none
+// ever does, the library keeps the callback.
 func (s *server) requestSeats(peer string) {
 	done := make(chan struct{})
 	onReply := func(msg maelstrom.Message) error {
