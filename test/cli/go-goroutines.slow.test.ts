@@ -25,6 +25,7 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     ['forgotten-unlock', /waiting for a mutex at main\.go:\d+/, 'learn locks'],
     ['lock-across-rpc', `waiting for a reply at ${locate('waits for a peer')}`, 'waits for a peer'],
     ['locks-twice', `broadcast handler is waiting for a mutex at ${locate('count locks')}`, 'learn locks'],
+    ['defers-in-loop', `waiting for a mutex at ${locate('locks in a loop')}`, 'locks in a loop'],
     ['read-leaks-lock', `waiting for a mutex at ${locate('read locks')}`, 'read locks'],
     [
       'blocked-init',
@@ -67,6 +68,6 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node that invents a value', { t
   it('shows the timer that did that, although no read usually follows it', async () => {
     const { report } = await gradeWithBug('timer-invents-value')
     expect(report).toMatch(/A timer fired on n\d/)
-    expect(report).toContain(` ${findCommentedLine(source, 'sets a timer')}▌`)
+    expect(report).toContain(`${findCommentedLine(source, 'sets a timer')}▌ time.AfterFunc`)
   })
 })

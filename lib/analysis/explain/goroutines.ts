@@ -96,10 +96,10 @@ export function findStuckGoroutines(
     ? groups.filter(([first]) => first.node !== node && first.waitsFor === 'mutex').slice(0, 1)
     : []
   const lockedBy = lead?.[0].lockedBy
-  const isWorthShowing = ([first]: Group) =>
-    isLock && first.waitsFor === 'mutex'
-      ? lockedBy !== undefined && isPastLine(first, lockedBy.line, calls)
-      : first.waitsFor !== 'sleep' || first.handles !== undefined
+  const isWorthShowing = (group: Group) =>
+    isLock && group[0].waitsFor === 'mutex'
+      ? lockedBy === undefined || group.some((goroutine) => isPastLine(goroutine, lockedBy.line, calls))
+      : group[0].waitsFor !== 'sleep' || group[0].handles !== undefined
   const others = (lead && isUnanswered ? own : stalled).filter(isWorthShowing)
   const busy = others.filter(([first]) => !mayBeIdle(first) && !isBackground(first, calls))
   const suspects = lockedBy?.isLeftLocked || (isLock && busy.length > 0) ? busy : others

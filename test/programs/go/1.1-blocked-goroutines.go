@@ -61,6 +61,14 @@ func broadcast(msg maelstrom.Message) error {
 	for _, peer := range learn(request.Message) {
 		n.RPC(peer, body{"type": "broadcast", "message": request.Message}, func(maelstrom.Message) error { return nil })
 	}
+	if bug == "defers-in-loop" {
+		go func() {
+			for range 2 {
+				mu.Lock() // locks in a loop
+				defer mu.Unlock()
+			}
+		}()
+	}
 	if bug == "channel-send" {
 		outbox <- request.Message // sends on a channel
 	}
