@@ -74,7 +74,7 @@ it('gives the terminal UI the solution and the top mistakes in Go', async () => 
   expect(services.revealSolution(task).designs[0].file).toBe(solution)
   const top = (await services.studyTexts()).mistakes.filter(({ diff }) => diff)
   expect(top).toHaveLength(5)
-  for (const { slug, diff } of top) expect(JSON.stringify(diff), slug).toMatch(/\bs\.(seen|store|mu|node)\b/)
+  for (const { slug, diff } of top) expect(JSON.stringify(diff), slug).toMatch(/\bs\.(seen|store|mu|send)\b/)
 })
 
 it("doesn't suggest a star that Go can't earn", async () => {

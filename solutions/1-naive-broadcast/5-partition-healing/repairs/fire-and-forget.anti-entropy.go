@@ -65,7 +65,7 @@ func (s *server) forward(value int, sender string) {
 	s.mu.Unlock()
 	for _, id := range neighbors {
 		if id != sender {
-			s.node.Send(id, broadcast{Type: "broadcast", Message: value})
+			s.send(id, broadcast{Type: "broadcast", Message: value})
 		}
 	}
 }
@@ -77,7 +77,7 @@ func (s *server) syncForever() {
 		neighbors := s.neighbors
 		s.mu.Unlock()
 		for _, id := range neighbors {
-			s.node.Send(id, body)
+			s.send(id, body)
 		}
 	}
 }
@@ -119,4 +119,10 @@ func (s *server) values() []int {
 	values := slices.AppendSeq([]int{}, maps.Keys(s.seen))
 	slices.Sort(values)
 	return values
+}
+
+func (s *server) send(dest string, body any) {
+	if err := s.node.Send(dest, body); err != nil {
+		log.Printf("send to %s: %v", dest, err)
+	}
 }

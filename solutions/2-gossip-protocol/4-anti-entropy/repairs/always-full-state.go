@@ -50,7 +50,7 @@ func (s *server) exchangeForever() {
 	for range time.Tick(450 * time.Millisecond) {
 		body := exchange{Type: "sync", Digest: s.digest()}
 		if peer := s.pickPeer(); peer != "" {
-			s.node.Send(peer, body)
+			s.send(peer, body)
 		}
 	}
 }
@@ -66,10 +66,10 @@ func (s *server) handleExchange(msg maelstrom.Message) error {
 	}
 	s.mu.Unlock()
 	if req.Type == "sync" && req.Digest != s.digest() {
-		s.node.Send(msg.Src, exchange{Type: "mismatch", Messages: s.values()})
+		s.send(msg.Src, exchange{Type: "mismatch", Messages: s.values()})
 	}
 	if req.Type == "mismatch" {
-		s.node.Send(msg.Src, exchange{Type: "values", Messages: s.values()})
+		s.send(msg.Src, exchange{Type: "values", Messages: s.values()})
 	}
 	return nil
 }
@@ -115,4 +115,10 @@ func (s *server) pickPeer() string {
 		}
 	}
 	return ""
+}
+
+func (s *server) send(dest string, body any) {
+	if err := s.node.Send(dest, body); err != nil {
+		log.Printf("send to %s: %v", dest, err)
+	}
 }

@@ -56,6 +56,7 @@ func main() {
 	}
 }
 
+// This handler and the next run with s.mu held.
 func (s *server) handleBroadcast(msg maelstrom.Message, req broadcast) error {
 	req.Origin = s.node.ID()
 	s.forward(req, msg.Src)
@@ -64,7 +65,7 @@ func (s *server) handleBroadcast(msg maelstrom.Message, req broadcast) error {
 
 func (s *server) handleTree(msg maelstrom.Message, req broadcast) error {
 	body := broadcast{Type: "broadcast_ack", Message: req.Message}
-	s.node.Send(msg.Src, body)
+	s.send(msg.Src, body)
 	s.forward(req, msg.Src)
 	return nil
 }
@@ -77,7 +78,7 @@ func (s *server) forward(req broadcast, sender string) {
 	body := broadcast{Type: "tree", Message: req.Message, Origin: req.Origin}
 	for _, id := range s.neighbors(s.node.ID()) {
 		if id != sender {
-			s.node.Send(id, body)
+			s.send(id, body)
 			s.expectAck(id, req.Message, s.subtree(id, s.node.ID()))
 		}
 	}
@@ -103,7 +104,7 @@ func (s *server) expectAck(from string, value int, targets []string) {
 			return
 		}
 		for _, id := range targets {
-			s.node.Send(id, broadcast{Type: "direct", Message: value})
+			s.send(id, broadcast{Type: "direct", Message: value})
 		}
 	})
 }
@@ -145,4 +146,10 @@ func (s *server) values() []int {
 	values := slices.AppendSeq([]int{}, maps.Keys(s.seen))
 	slices.Sort(values)
 	return values
+}
+
+func (s *server) send(dest string, body any) {
+	if err := s.node.Send(dest, body); err != nil {
+		log.Printf("send to %s: %v", dest, err)
+	}
 }

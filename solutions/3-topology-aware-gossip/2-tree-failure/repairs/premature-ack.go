@@ -56,6 +56,7 @@ func main() {
 	}
 }
 
+// This handler and the next run with s.mu held.
 func (s *server) handleBroadcast(msg maelstrom.Message, req broadcast) error {
 	req.Origin = s.node.ID()
 	for _, id := range s.node.NodeIDs() {
@@ -69,7 +70,7 @@ func (s *server) handleBroadcast(msg maelstrom.Message, req broadcast) error {
 
 func (s *server) handleTree(msg maelstrom.Message, req broadcast) error {
 	body := broadcast{Type: "broadcast_ack", Message: req.Message}
-	s.node.Send(req.Origin, body)
+	s.send(req.Origin, body)
 	s.forward(req, msg.Src)
 	return nil
 }
@@ -82,7 +83,7 @@ func (s *server) forward(req broadcast, sender string) {
 	body := broadcast{Type: "tree", Message: req.Message, Origin: req.Origin}
 	for _, id := range s.neighbors(s.node.ID()) {
 		if id != sender {
-			s.node.Send(id, body)
+			s.send(id, body)
 		}
 	}
 }
@@ -96,7 +97,7 @@ func (s *server) expectAck(from string, value int, targets []string) {
 			return
 		}
 		for _, id := range targets {
-			s.node.Send(id, broadcast{Type: "direct", Message: value})
+			s.send(id, broadcast{Type: "direct", Message: value})
 		}
 	})
 }
@@ -138,4 +139,10 @@ func (s *server) values() []int {
 	values := slices.AppendSeq([]int{}, maps.Keys(s.seen))
 	slices.Sort(values)
 	return values
+}
+
+func (s *server) send(dest string, body any) {
+	if err := s.node.Send(dest, body); err != nil {
+		log.Printf("send to %s: %v", dest, err)
+	}
 }

@@ -99,7 +99,7 @@ func (s *server) gossipForever() {
 	for range time.Tick(200 * time.Millisecond) {
 		if peer := s.pickPeer(); peer != "" {
 			s.mu.Lock()
-			s.node.Send(peer, map[string]any{"type": "kv_merge", "entries": s.store})
+			s.send(peer, map[string]any{"type": "kv_merge", "entries": s.store})
 			s.mu.Unlock()
 		}
 	}
@@ -114,4 +114,10 @@ func (s *server) pickPeer() string {
 		}
 	}
 	return ""
+}
+
+func (s *server) send(dest string, body any) {
+	if err := s.node.Send(dest, body); err != nil {
+		log.Printf("send to %s: %v", dest, err)
+	}
 }
