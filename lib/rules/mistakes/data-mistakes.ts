@@ -23,7 +23,7 @@ export const dataMistakes = {
     cause:
       'The usual reason is a truthiness test, such as "if (value)" or "value || …", which rejects 0, "", false and null. ' +
       'In Go, it\'s an "omitempty" tag.',
-    fix: "`if (value)`, `||` and Go's `omitempty` take this value for missing. Test for presence instead.",
+    fix: "`if (value)`, `||` and Go's `omitempty` take this value for missing. Test for presence, or remove the tag.",
     exampleTask: '0.1',
   },
   coerced: {

@@ -13,7 +13,7 @@ export const divisionByZero = ({ requestType, ratioField: field, denominatorType
     'The node may divide by its number of client writes, which is zero at first. ' +
     'In JavaScript, arithmetic on undefined also gives NaN. ' +
     "JSON can't represent NaN or Infinity.",
-  fix: 'If it divides by the number of client writes, report 0 until the first one. Otherwise, look for another zero divisor, or a missing operand.',
+  fix: 'If it divides by the number of client writes, report 0 until the first one. Otherwise, look for another zero divisor, or in JavaScript an undefined operand.',
   exampleTask: '2.5',
   explainsCrashes: true,
   /** Detects a ratio that came out as NaN or Infinity while its denominator was still zero. */
