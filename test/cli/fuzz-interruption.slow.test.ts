@@ -10,7 +10,9 @@ import { createCleanEnv, programPath } from './workbench.ts'
 async function interruptFuzz(program: string, json = false): Promise<string> {
   const { context, output } = createCapturingContext(tmpdir(), createCleanEnv(), onTestFinished)
   const controller = new AbortController()
-  const writeStderr = () => controller.abort(new InterruptedError('SIGINT'))
+  const writeStderr = (text: string) => {
+    if (!text.includes('Waiting for the first run')) controller.abort(new InterruptedError('SIGINT'))
+  }
   const invocation: FuzzInvocation = {
     args: ['1.1'],
     options: { file: programPath('1.1', program), runs: 2, ...(json && { json }) },
