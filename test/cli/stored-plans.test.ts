@@ -15,6 +15,8 @@ const readJson = (name: string) => JSON.parse(readText(name))
 
 const planFrom300 = '3.0.0/play-3.2-1.plan.json'
 const planFrom323 = '3.2.3/play-3.2-1.plan.json'
+const planFrom400 = '4.0.0/play-3.2-1.plan.json'
+const attackFrom400 = '4.0.0/1.1-no-dedup-yours_1799464251326.plan.json'
 const storeAttack = '1.0.0/4.3-no-tie-breaker-yours.plan.json'
 const treeAttack = '2.0.0/3.1-one-message-yours_1799136236775.plan.json'
 const ackAttack = '2.0.0/play-3.2-1.plan.json'
@@ -31,6 +33,8 @@ const treeInfo = [1, 2, 3, 4, 5, 6, 7].map((n) => ({
 }))
 
 it.each([
+  [planFrom400, {}],
+  [attackFrom400, {}],
   [planFrom323, {}],
   [attackFrom323, {}],
   ['3.2.2/play-3.2-1.plan.json', {}],
@@ -73,6 +77,8 @@ describe.concurrent('replay', () => {
     [storeAttack, 'solution.ts', 0, "doesn't meet the goal"],
     [attackFrom322, 'mistakes/no-tie-breaker.ts', 1, 'meets the goal in 0 moves'],
     [attackFrom323, 'mistakes/no-tie-breaker.ts', 1, 'meets the goal in 0 moves'],
+    [attackFrom400, 'mistakes/no-dedup.ts', 1, 'meets the goal in 0 moves'],
+    [attackFrom400, 'solution.ts', 0, "doesn't meet the goal"],
   ])('judges %s with %s', async (name, program, code, output) => {
     expect(await replay(name, program)).toEqual({ code, output: expect.stringContaining(output) })
   })
