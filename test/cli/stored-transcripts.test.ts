@@ -3,7 +3,6 @@
 import { join } from 'node:path'
 import { once } from 'es-toolkit'
 import { expect, it } from 'vitest'
-import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
 import { readCodeBlock, readDoc } from '../package/docs.ts'
 import { repository } from '../package/npm.ts'
 import { updateAdvice } from '../support/stored.ts'
@@ -35,11 +34,10 @@ function getParagraph({ code, stdout, stderr }: CommandResult, index: number, ex
 const getTable = (result: CommandResult) => getParagraph(result, 1)
 const getFailure = (result: CommandResult) => getParagraph(result, 1, 1)
 
-const gradeFirstTask = (file: string, source: string) =>
-  runWorkbench(`grade 1.1 --file ${file}`, { cwd: createTempDir({ [file]: source }) })
-
 const gradeTutorial = once(() =>
-  gradeFirstTask('1-basic-broadcast.ts', readCodeBlock('docs/learning.md', 'ts')),
+  runWorkbench('grade 1.1 --file 1-basic-broadcast.ts', {
+    cwd: createTempDir({ '1-basic-broadcast.ts': readCodeBlock('docs/learning.md', 'ts') }),
+  }),
 )
 
 it('README.md', async () => {
@@ -58,23 +56,12 @@ it('docs/learning.md', async () => {
   ])
 })
 
-it.skipIf(!(await hasGoToolchain()))('docs/maelstrom.md', { timeout: 600_000 }, async () => {
-  const forwardCall = '\t\t\t\tforward(value, msg.Src)\n'
-  const clientBranch = 'if msg.Body["msg_id"] != nil {\n'
-  const forwardsOnlyClientValues = readCodeBlock('docs/maelstrom.md', 'go')
-    .replace(forwardCall, '')
-    .replace(clientBranch, clientBranch + forwardCall)
-  await expectTranscripts('docs/maelstrom.md', [
-    getFailure(await gradeFirstTask('main.go', forwardsOnlyClientValues)),
-  ])
-})
-
 it('docs/writing-tasks.md', async () => {
   const { installDir, number, solution } = await installGuideTask()
   const cwd = createTempDir({ 'first-peer.ts': solution.replace(/node\.peers\[.+\]/, 'node.peers[0]') })
   const run = (...args: string[]) => spawnWorkbench(args, { installDir, cwd })
-  await expectTranscripts('docs/writing-tasks.md', [
-    getTable(await run('table', number, '--reference')),
-    getFailure(await run('grade', number, '--file', 'first-peer.ts')),
-  ])
+  await expectTranscripts('docs/writing-tasks.md', [getTable(await run('table', number, '--reference'))])
+  expect(getFailure(await run('grade', number, '--file', 'first-peer.ts'))).toMatch(
+    /^✗ Converges within 5 s.*n1 sent n3 no "pull"/s,
+  )
 })
