@@ -178,7 +178,7 @@ describe.concurrent('status', () => {
     expect(code).toBe(0)
     const total = track.tasks.length
     expect(stdout).toContain(`${join(cwd, 'gossip-workspace')}\n0 of ${total} `)
-    expect(stdout).toMatch(/1\.1 Implement .* new\n.*\n +0 attempts; 1 of \d+ hints seen\n/)
+    expect(stdout).toMatch(/1\.1 Implement .* new\n.*\n +1 of \d+ hints seen\n/)
     expect(stdout).toMatch(/\nNext: npx workbench show 1\.1\n$/)
     writeFileSync(join(cwd, learnerProgramPath), '(')
     await runWorkbench('grade 1.1', { cwd })

@@ -17,8 +17,14 @@ export async function loadEnding(
   sandbox: ProgramRunner,
   options: OwnComparisonOptions,
 ): Promise<Ending> {
+  const entries = await loadEndingEntries(workspace)
+  return { entries, comparison: await compareOwnPrograms(listPassedPrograms(workspace), sandbox, options) }
+}
+
+/** What the learner has earned in each task, and what the task offers. It runs no programs. */
+export function loadEndingEntries(workspace: Workspace): Promise<Ending['entries']> {
   const progress = readProgress(workspace)
-  const entries = await Promise.all(
+  return Promise.all(
     allTasks(loadTrack()).map(async (task) => {
       const grader = await loadGrader(findPackageRoot(), task)
       const graded = findTaskLanguage(workspace, task) === 'go' ? toIntegerGrader(grader) : grader
@@ -35,5 +41,4 @@ export async function loadEnding(
       }
     }),
   )
-  return { entries, comparison: await compareOwnPrograms(listPassedPrograms(workspace), sandbox, options) }
 }

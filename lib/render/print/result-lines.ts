@@ -56,7 +56,7 @@ function renderNextCommand(unfinished: Report[], style: RenderOptions): string[]
   if (next === undefined)
     return renderSuggestedCommand(
       'That completes the track. Compare your designs:',
-      'npx workbench status',
+      'npx workbench compare --mine',
       style,
     )
   return next.isStub

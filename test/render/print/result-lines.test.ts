@@ -40,7 +40,7 @@ describe('renderRerunResult', () => {
 })
 
 it.each<[Partial<Report>, RegExp]>([
-  [{ verdict: 'passed' }, /2 of 2 tasks.*workbench status/],
+  [{ verdict: 'passed' }, /2 of 2 tasks.*workbench compare --mine/],
   [{ isStub: true }, /1 of 2 tasks.*workbench show 1\.2/],
   [{ verdict: 'inconclusive' }, /no verdict.*workbench grade 1\.2/],
 ])('follows the totals with the next command if the last task has %j', (changes, expected) => {

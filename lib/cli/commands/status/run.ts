@@ -10,7 +10,8 @@ import {
 } from '../../../course/workspace/current-program.ts'
 import { readAttempts } from '../../../course/workspace/journal.ts'
 import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
-import { getTaskProgress } from '../../../course/workspace/progress.ts'
+import { getTaskProgress, toSetback } from '../../../course/workspace/progress.ts'
+import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
 import {
   formatInlineCommand,
   formatPath,
@@ -30,16 +31,30 @@ export async function run({ context }: Invocation): Promise<number> {
   const entries = buildTrackEntries(track.tasks, learner)
   print(...wrapIndented('Workspace: ', learner.workspace.folder, style.width))
   print(...wrapIndented('', formatTrackSummary(entries), style.width), '')
-  for (const entry of entries) {
+  const next = entries.find(({ status }) => status !== 'passed')
+  const isTouched = ({ task, status }: TrackEntry): boolean =>
+    status !== 'new' || learner.progress.has(task.number)
+  function printEntry(entry: TrackEntry): void {
     print(renderTaskLine(entry, style))
+    if (entry !== next && !isTouched(entry)) return
     for (const line of describeProgress(entry, learner, context))
       print(...wrapIndented('      ', line, style.width))
   }
-  const next = entries.find(({ status }) => status !== 'passed')
-  if (next === undefined)
-    await (await import('../../programs/print-ending.ts')).printEnding(learner.workspace, context)
+  entries.forEach(printEntry)
+  const optional = buildTrackEntries(track.optional, learner).filter(isTouched)
+  if (optional.length > 0) print('', style.paint('title', 'Optional tasks'))
+  optional.forEach(printEntry)
+  if (next === undefined) await printFinishedTrack(learner, context)
   else print('', ...wrapIndented('Next: ', suggestNextAction(next, learner), style.width))
   return 0
+}
+
+/** Leaves the comparison to `compare --mine`, because it runs all of the learner's programs. */
+async function printFinishedTrack({ workspace }: Learner, { style, print }: CliContext): Promise<void> {
+  const { loadEndingEntries } = await import('../../programs/load-ending.ts')
+  const { renderTrackProgress } = await import('../../../render/print/ending-text.ts')
+  print('', ...renderTrackProgress(await loadEndingEntries(workspace), style), '')
+  print(...renderSuggestedCommand('Compare your designs:', 'npx workbench compare --mine', style))
 }
 
 function describeProgress(
@@ -54,15 +69,17 @@ function describeProgress(
   const file = findProgramFile(workspace, task)
   const name = command ?? nameProgram(workspace, task, file)
   const last = readAttempts(workspace, task.number).findLast(({ program }) => program === name)
-  // A reset makes a failure obsolete. Another program's pass doesn't.
+  // A reset makes a failure obsolete, and so does a save with another result. Another program's pass doesn't.
   const isCurrent =
     last?.verdict === 'passed' ||
-    setback !== undefined ||
+    (last && toSetback(last.verdict) === setback) ||
     (status === 'passed' && ignoreUserError(() => isTaskStarted(workspace, task)))
   const outcome = last && isCurrent ? ` (latest: ${formatVerdictLabel(last.verdict)})` : ''
+  // A save that fails isn't an attempt, so a failed task may have none.
+  const tally = attempts === 0 ? '' : `${pluralize(attempts, 'attempt')}${outcome}; `
   return [
     sanitize(command ?? formatPath(file, cwd)),
-    `${pluralize(attempts, 'attempt')}${outcome}; ${seen.length} of ${pluralize(hints.length, 'hint')} seen`,
+    `${tally}${seen.length} of ${pluralize(hints.length, 'hint')} seen`,
   ]
 }
 
