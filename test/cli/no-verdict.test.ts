@@ -31,23 +31,43 @@ it('a pipe gets progress on stderr only while a long grading lasts', async () =>
   })
 })
 
-it.each([
-  { verdict: 'violated', afterMs: 7000, silent: false, line: 'Still grading after 7 s. Verdict: failed.\n' },
-  { verdict: 'passed', afterMs: 7000, silent: false, line: 'Still grading after 7 s. Verdict: passed.\n' },
-  { verdict: 'passed', afterMs: 4000, silent: false, line: '' },
-  { verdict: 'passed', afterMs: 7000, silent: true, line: '' },
-] as const)(
-  'a pipe gets the verdict at once only in a long grading with a text report: %j',
-  async ({ verdict, afterMs, silent, line }) => {
-    const { context, output } = createCapturingContext('.', {}, () => {})
-    const onEvent = await showProgress({ ...context, stderrIsTty: false, now: () => Date.now() }, { silent })
-    vi.useFakeTimers()
-    onEvent({ kind: 'planned', checks: [], runs: 8 })
-    vi.advanceTimersByTime(afterMs)
-    const printedBefore = output.stderr.length
-    onEvent({ kind: 'verdict', verdict })
-    expect(output.stderr.slice(printedBefore)).toBe(line)
-    vi.advanceTimersByTime(5000)
-    expect(output.stderr).toMatch(/after (5|10) s\. Verdict: \w+\.\n$/)
-  },
-)
+/** Reaches the verdict after `afterMs`, and then keeps working for 11 s. Returns the lines on stderr. */
+async function logVerdict(verdict: 'passed' | 'violated', afterMs: number, silent = false) {
+  const { context, output } = createCapturingContext('.', {}, () => {})
+  const onEvent = await showProgress({ ...context, stderrIsTty: false, now: () => Date.now() }, { silent })
+  vi.useFakeTimers()
+  onEvent({ kind: 'planned', checks: [], runs: 8 })
+  vi.advanceTimersByTime(afterMs)
+  onEvent({ kind: 'verdict', verdict })
+  if (verdict === 'passed') onEvent({ kind: 'stage', stage: 'debriefing' })
+  vi.advanceTimersByTime(11_000)
+  return output.stderr.trimEnd().split('\n')
+}
+
+it('a pipe hears of a failure at once in a long grading, and only once', async () => {
+  expect(await logVerdict('violated', 9900)).toEqual([
+    'Still grading after 5 s. 8 runs queued.',
+    'Still grading after 10 s. Verdict: failed.',
+    'Still grading after 15 s.',
+    'Still grading after 20 s.',
+  ])
+})
+
+it('a quick failure waits for the first line of progress', async () => {
+  expect(await logVerdict('violated', 1000)).toEqual([
+    'Still grading after 5 s. Verdict: failed.',
+    'Still grading after 10 s.',
+  ])
+})
+
+it('a pipe gets a pass only from the report', async () => {
+  expect(await logVerdict('passed', 7000)).toEqual([
+    'Still grading after 5 s. 8 runs queued.',
+    'Still grading after 10 s. Preparing the debrief.',
+    'Still grading after 15 s. Preparing the debrief.',
+  ])
+})
+
+it('a machine-readable report has the only verdict', async () => {
+  expect((await logVerdict('violated', 7000, true)).join()).not.toContain('Verdict')
+})

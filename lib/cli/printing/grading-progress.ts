@@ -1,4 +1,4 @@
-import { formatTime, formatTimeClause, pluralize } from '../../common/format.ts'
+import { capitalize, formatTime, formatTimeClause, pluralize } from '../../common/format.ts'
 import { describeEarlyVerdict, stageLabels } from '../../render/wording/verdict-wording.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import type { CheckResult } from '../../report/report.ts'
@@ -8,13 +8,13 @@ import { createProgressLog } from './progress-log.ts'
 
 type ProgressEvent = GradeEvent | { kind: 'canceled' }
 
-/** A display has `flush` if `show` may wait before it prints. */
-type Display = { show(snapshot: GradingSnapshot): void; flush?(): void; clear(): void }
+/** A display has `announce` if it can't erase what it printed. */
+type Display = { show(snapshot: GradingSnapshot): void; announce?(text: string): void; clear(): void }
 
 /**
  * Shows grading progress on stderr, and erases it when grading ends. An interactive terminal also gets the
  * propagation table and the first failure, unless `silent` is set. The verdict appears as soon as it's known. A pipe gets
- * a line now and then, if grading is slow or a run misses a budget.
+ * a line now and then, if grading is slow or a run misses a budget. It hears of a failure once, and of a pass only from the report.
  */
 export async function showProgress(
   context: CliContext,
@@ -34,9 +34,10 @@ export async function showProgress(
     }
     snapshot = applyEvent(snapshot, event, context.style.symbols.arrows.right)
     const isRunCount = event.kind === 'run'
-    if (snapshot) display.show({ ...(!silent && snapshot), status: verdict + snapshot.status, isRunCount })
+    const prefix = display.announce ? '' : verdict
+    if (snapshot) display.show({ ...(!silent && snapshot), status: prefix + snapshot.status, isRunCount })
     else display.clear()
-    if (event.kind === 'verdict' && !silent) display.flush?.()
+    if (event.kind === 'verdict' && event.verdict !== 'passed' && !silent) display.announce?.(verdict.trim())
   }
 }
 
@@ -79,7 +80,7 @@ function applyEvent(
     case 'verdict':
       return { ...snapshot, status: '' }
     case 'stage':
-      return { ...snapshot, status: `Still ${stageLabels[event.stage]}.` }
+      return { ...snapshot, status: `${capitalize(stageLabels[event.stage])}.` }
     case 'shrinking': {
       const status = formatShrinkStatus(event.failed, arrow)
       if (snapshot?.failure?.id === event.failed.id) return { ...snapshot, status }

@@ -17,13 +17,16 @@ export function createProgressLog(
   const seconds = Number(env.WORKBENCH_PROGRESS_SECONDS || Number.NaN)
   const intervalMs = 1000 * (seconds >= 0 ? Math.min(seconds, 3600) : defaultIntervalSeconds)
   let latest = ''
+  let news = ''
   let timer: NodeJS.Timeout | undefined
   let startedAt = 0
   let hasPrintedStatus = false
   let hasPrintedFailure = false
   function printStatus(): void {
     hasPrintedStatus = true
-    notify(`Still ${activity} after ${Math.round((now() - startedAt) / 1000)} s. ${latest}`)
+    const elapsed = `Still ${activity} after ${Math.round((now() - startedAt) / 1000)} s.`
+    notify([elapsed, news, latest].filter(Boolean).join(' '))
+    news = ''
   }
   return {
     show({ status, failure }: { status: string; failure?: CheckResult | undefined }): void {
@@ -37,13 +40,17 @@ export function createProgressLog(
       startedAt = now()
       timer = setInterval(printStatus, intervalMs).unref()
     },
-    /** Prints the latest status without waiting for the interval. A grading that has been quick so far stays silent. */
-    flush(): void {
-      if (hasPrintedStatus) printStatus()
+    /** Adds `text` to one line, and prints that line at once. Work that has been quick so far waits for its first line. */
+    announce(text: string): void {
+      news = text
+      if (!hasPrintedStatus) return
+      printStatus()
+      timer?.refresh()
     },
     clear(): void {
       clearInterval(timer)
       timer = undefined
+      news = ''
       hasPrintedStatus = false
       hasPrintedFailure = false
     },
