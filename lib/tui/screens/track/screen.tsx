@@ -104,7 +104,8 @@ function TaskList({ track, width, isSpaced }: { track: TrackState; width: number
 function formatEntry(entry: TrackEntry, width: number, { paint, symbols }: Theme): string {
   const { task, status, setback, isPartial, language } = entry
   const { glyph, label, tone } = getStatusBadge(entry, symbols)
-  const statusBadge = status === 'started' || setback || isPartial || language ? ` ${paint(tone, label)}` : ''
+  const statusBadge =
+    status === 'started' || setback || isPartial || language ? symbols.separator + paint(tone, label) : ''
   const badges = formatAwards(entry, { paint, symbols }) + statusBadge
   const name = `${paint(tone, glyph)} ${task.number} ${task.title}`
   return truncate(name, width - measureWidth(badges), symbols.ellipsis) + badges

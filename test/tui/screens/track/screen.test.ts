@@ -40,7 +40,13 @@ it('says that a passed task has since failed, even if its title is cut short', a
     { getProgress: () => ({ ...progress, hints: [] }) },
     { columns: 50, rows: 24 },
   )
-  expect(text()).toMatch(/✗ 1\.1 .*… ★ passed, then failed/)
+  expect(text()).toMatch(/✗ 1\.1 .*… ★ · passed, then failed/)
+})
+
+it("separates the selected task's status from its title, because that row has one color", async () => {
+  const progress = { status: 'started', setback: 'failed', stars: 0, attempts: 1 } as const
+  const { press } = await renderApp({ getProgress: () => ({ ...progress, hints: [] }) })
+  expect(await press('home', 'down')).toContain('▸✗ 1.1 Implement Basic Broadcast to All Nodes · failed')
 })
 
 it('starts a new search empty', async () => {
