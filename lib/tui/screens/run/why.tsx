@@ -1,7 +1,7 @@
 import { Box, Text, useWindowSize } from 'ink'
 import { paintCodeSpans } from '../../../render/format/paint.ts'
 import { noVerdictGlyph } from '../../../render/format/symbols.ts'
-import { formatPath, sanitize } from '../../../render/format/text.ts'
+import { formatPath, hardWrap, sanitize } from '../../../render/format/text.ts'
 import { renderCause, renderUnusualData } from '../../../render/pictures/explanation/explanation.ts'
 import { renderSlip } from '../../../render/pictures/explanation/slip.ts'
 import { renderGrowth } from '../../../render/pictures/growth.ts'
@@ -72,9 +72,11 @@ function Summary({ run, baseFolder }: WhyPaneProps) {
     const { slip, mistakes } = addSlipToReport(report, getNameSlip(run))
     const message = describeFatalError(report)
     const frame = report.frame ? sanitize(report.frame).trimEnd().split('\n') : []
+    const command = renderExerciseCommand(report, { ...style, base: baseFolder })
     const sections = [
       renderCause(mistakes[0], style),
-      renderExerciseCommand(report, { ...style, base: baseFolder }),
+      // A terminal wraps a printed command, but a pane would cut it off.
+      command.flatMap((line) => hardWrap(line, style.width)),
       frame.map((line) => (line.startsWith('>') ? paint('strong', line) : line)),
     ]
     return (
