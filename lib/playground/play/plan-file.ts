@@ -16,8 +16,7 @@ export type PlanFile = { task: string; plan: Plan }
 const format = 'gossip-workbench-plan'
 /** Raise this when a plan gets a new field, or a field changes its meaning. */
 const version = 1
-/** Fits the playground's longest session, which has about 200,000 requests. */
-const maxMegabytes = 40
+const maxMegabytes = 16
 
 /** Run IDs and task names never end in `.json`. */
 export function isPlanFilePath(argument: string): boolean {

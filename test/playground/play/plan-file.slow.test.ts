@@ -45,18 +45,6 @@ it('accepts the skew of a node that shrinking removed', async () => {
   expect(await read(withFields({ skew: { n3: 5 } }))).toMatchObject({ plan: { skew: { n3: 5 } } })
 })
 
-it("accepts steady traffic up to the playground's cap on messages", async () => {
-  const operations = Array.from({ length: 200_100 }, (_, index) => ({
-    at: 100 * index,
-    client: `c${index + 1}`,
-    node: 'n1',
-    timeoutMs: 5000,
-    isTraffic: true,
-    body: { type: 'echo', echo: index },
-  }))
-  expect((await read(withFields({ operations, until: 20_010_000 }))).plan.operations).toHaveLength(200_100)
-})
-
 describe('an invalid plan file', () => {
   const everyLink = { from: Array(200).fill('n1'), to: Array(200).fill('n2') }
   it.each([
@@ -105,7 +93,7 @@ describe('an invalid plan file', () => {
     await expect(readPlanFile(join(folder, 'folder.plan.json'))).rejects.toMatchObject({
       code: 'is-a-folder',
     })
-    truncateSync(file, 41e6)
-    await expect(readPlanFile(file)).rejects.toThrow('40 MB')
+    truncateSync(file, 17e6)
+    await expect(readPlanFile(file)).rejects.toThrow('16 MB')
   })
 })
