@@ -23,7 +23,7 @@ async function interruptGrade(program: string, status: RegExp, options: GradeInv
 it('prints the checks that have failed or held so far, without a verdict', async () => {
   const { stdout } = await interruptGrade('mistakes/never-forwards.ts', /3 of \d+ runs/)
   expect(stdout).toMatch(/^1\.1 Interrupted after 3 of \d+ runs\. No verdict yet\.$/m)
-  expect(stdout).toContain('Follows the protocol (held so far)')
+  expect(stdout).toContain('Follows the protocol (ran in part)')
   expect(stdout).toMatch(/✗ Every value reaches every node\n {2}n\d/)
 })
 

@@ -214,5 +214,5 @@ function describeTally({ checks }: Report): string {
     ].filter(Boolean)
     return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
   }
-  return (describe('passed') + describe('held so far') + describe("didn't run")).trimEnd()
+  return (describe('passed') + describe('ran in part') + describe("didn't run")).trimEnd()
 }

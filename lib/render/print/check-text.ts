@@ -14,7 +14,7 @@ export type ReportRenderOptions = RenderOptions & {
   hintTopic?: string | undefined
 }
 
-/** A failure is a paragraph of its own. The other checks form a list, which leaves room for "held so far". */
+/** A failure is a paragraph of its own. The other checks form a list, which leaves room for "ran in part". */
 const getLabelWidth = ({ status, required }: CheckResult) => (status === 'failed' && required ? 7 : 11)
 
 export function renderCheck(check: CheckResult, style: ReportRenderOptions): string[] {

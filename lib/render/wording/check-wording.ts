@@ -17,7 +17,8 @@ export function describeStatus({ status, heldSoFar }: Pick<CheckResult, 'status'
   return status === 'skipped' ? describeUnfinishedCheck(heldSoFar === true) : status
 }
 
-export const describeUnfinishedCheck = (hasHeld: boolean) => (hasHeld ? 'held so far' : "didn't run")
+/** A check that has no result when grading ends. One that ran in part held in every run that it judged. */
+export const describeUnfinishedCheck = (hasHeld: boolean) => (hasHeld ? 'ran in part' : "didn't run")
 
 export function getCheckBadge(
   { status, required, heldSoFar }: Pick<CheckResult, 'status' | 'required' | 'heldSoFar'>,

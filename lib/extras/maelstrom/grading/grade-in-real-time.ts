@@ -119,7 +119,7 @@ export async function gradeInRealTime(
 const heldSoFar = {
   status: 'skipped',
   heldSoFar: true,
-  message: 'It held so far, but some of its scenarios need the simulator.',
+  message: 'It held in real time, but some of its scenarios need the simulator.',
 } as const
 
 /** The IDs of the checks that have a part which needs exact timing, or names a handwritten scenario that doesn't run. */

@@ -52,7 +52,8 @@ export function CheckResults({ run, hasNotes = false }: { run: RunState; hasNote
   const { paint, symbols } = useTheme()
   function getPendingBadge(id: string) {
     const hasHeld = run.completed.some(({ held }) => held.includes(id))
-    const label = hasHeld || run.outcome.kind === 'stopped' ? describeUnfinishedCheck(hasHeld) : 'pending'
+    const liveLabel = hasHeld ? 'held so far' : 'pending'
+    const label = run.outcome.kind === 'running' ? liveLabel : describeUnfinishedCheck(hasHeld)
     return { glyph: symbols.empty, label, tone: 'quiet' } as const
   }
   return (
