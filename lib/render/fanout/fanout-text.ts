@@ -5,7 +5,7 @@ import { computeIndependentMiss } from '../../theory/textbook.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { wrapSimple } from '../format/simple-line.ts'
 import { renderTable } from '../format/simple-table.ts'
-import { fanoutChartTitle, renderFanoutChart } from './fanout-chart.ts'
+import { nameFanoutChart, renderFanoutChart } from './fanout-chart.ts'
 import {
   formatInterval,
   formatPAll,
@@ -64,7 +64,10 @@ function wrapParagraphs({ width }: RenderOptions, paragraphs: string[]): string[
 function renderChart(results: FanoutResults, style: RenderOptions): string[] {
   if (results.rows.length <= 1) return []
   const canvas = { ...style, width: Math.min(style.width, 64), height: 10 }
-  return [style.paint('strong', fanoutChartTitle), ...renderFanoutChart(results, canvas)]
+  return [
+    ...wrapSimple(nameFanoutChart(results), style.width).map((line) => style.paint('strong', line)),
+    ...renderFanoutChart(results, canvas),
+  ]
 }
 
 /** For a narrow pane under the answer. */

@@ -1,7 +1,7 @@
 import { Box, Text, useWindowSize } from 'ink'
 import { formatPortion } from '../../../common/format.ts'
 import type { FanoutResults } from '../../../demos/fanout/calculate.ts'
-import { fanoutChartTitle, renderFanoutChart } from '../../../render/fanout/fanout-chart.ts'
+import { nameFanoutChart, renderFanoutChart } from '../../../render/fanout/fanout-chart.ts'
 import {
   renderDetails,
   renderFanoutAnswer,
@@ -122,7 +122,7 @@ function Calculator(props: TabProps) {
         </Box>
         {hasChart && results && (
           <Box flexDirection="column" flexGrow={1} flexBasis={0}>
-            <Pane title={fanoutChartTitle} aria-hidden>
+            <Pane title={nameFanoutChart(results)}>
               <Plot draw={(canvas) => renderFanoutChart(results, canvas)} />
             </Pane>
             {isOutcomeUnderChart && <Box height={5}>{outcome}</Box>}

@@ -14,7 +14,12 @@ describe('fanout screen', () => {
     const { press } = await renderApp({}, { columns, rows })
     const text = await press('f')
     expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*Target/s)
-    expect(/73\.40% +99\.47%/.test(text)).toBe(columns >= 80)
+    expect(/0\.27 +0\.0053/.test(text)).toBe(columns >= 80)
+  })
+
+  it('reads the chart to a screen reader', async () => {
+    const { press } = await renderApp({}, undefined, true)
+    expect(await press('f')).toMatch(/K = 2: 0\.27, not enough\s+K = 3: 0\.0053, enough/)
   })
 
   it('evaluates the whole of a long formula', async () => {
@@ -33,7 +38,7 @@ describe('fanout screen', () => {
   it('solves for a typed target, with enough decimals to tell the fanouts apart', async () => {
     const { press } = await renderApp()
     expect(await press('f', 'down', ...'99.999%', 'enter')).toMatch(
-      /K = 5 is.*0\.99999\..*99\.993% +>99\.999%/s,
+      /K = 5 is.*0\.99999\..*target 1e-5.*6\.8e-5 +6\.5e-7/s,
     )
   })
 
@@ -68,7 +73,7 @@ describe('fanout screen', () => {
       { columns: 120, rows: 40 },
     )
     const frame = await press('f', ...Array(5).fill('down'), ...'250', 'enter')
-    expect(frame).toMatch(/enough.*\?/)
+    expect(frame).toMatch(/\[\d+\] \?/)
     expect(frame).not.toContain('✓')
   })
 
