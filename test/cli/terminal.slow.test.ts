@@ -182,11 +182,12 @@ describe.concurrent('in a terminal', () => {
       { after: /won't be saved.*Enter: key points/s, keys: '\r' },
       { after: /Type their numbers/, keys: '1 7\r' },
       { after: /isn't one of the choices/, keys: '1,3\r' },
+      { after: /Model answer.*Enter: follow-up/s, keys: '\r' },
       { after: /Follow-up/, keys: 'q\r' },
     ]
     const { code, text } = await runInTerminal(['interview', '--practice', '--task', '1.1'], { inputs })
     expect(code).toBe(0)
-    expect(text).not.toContain('Model answer')
+    expect(text).toMatch(/You missed\s+\S A value costs.*Model answer.*Follow-up/s)
     expect(text).toMatch(/0 known, 1 missed.*show 1\.1.*play 1\.1 --challenge no-dedup/s)
   })
 
@@ -195,7 +196,7 @@ describe.concurrent('in a terminal', () => {
     const practice = (...inputs: { after: RegExp; keys: string }[]) =>
       runInTerminal(['interview', '--practice'], { cwd, inputs })
     const first = await practice(
-      { after: /Enter: key points/, keys: '\r123\rs\r\r\r' },
+      { after: /Enter: key points/, keys: '\r123\rs\r\r\r\r' },
       { after: /2 of 5 in this sitting.*Follow-up/s, keys: '\u0003' },
     )
     expect(first.code).toBe(130)

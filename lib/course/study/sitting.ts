@@ -23,7 +23,7 @@ export type Sitting = {
 }
 
 export type SittingStage =
-  | { kind: 'question' | 'key-points' | 'summary' }
+  | { kind: 'question' | 'key-points' | 'model-answer' | 'summary' }
   | { kind: 'follow-up' | 'follow-up-answer'; index: number; followUp: FollowUp }
   | { kind: 'full-answer'; openedFrom: SittingStage }
 
@@ -97,7 +97,12 @@ function goToNextStage(sitting: Sitting): Sitting {
     case 'question':
       return { ...sitting, stage: { kind: 'key-points' } }
     case 'key-points':
-      return askFollowUp(rate(sitting), 0)
+      // A follow-up builds on the answer, so a learner who missed part of it reads it first.
+      return listUnticked(sitting).length > 0
+        ? { ...rate(sitting), stage: { kind: 'model-answer' } }
+        : askFollowUp(rate(sitting), 0)
+    case 'model-answer':
+      return askFollowUp(sitting, 0)
     case 'full-answer':
       // A learner who goes straight to the answer is only reading, and isn't asked for a rating.
       return stage.openedFrom.kind === 'question'
@@ -125,7 +130,7 @@ function rate(sitting: Sitting): Sitting {
 
 const rateIfTicked = (sitting: Sitting) => (getTicks(sitting).length > 0 ? rate(sitting) : sitting)
 
-const listUnticked = (sitting: Sitting) =>
+export const listUnticked = (sitting: Sitting) =>
   getQuestion(sitting).keyPoints.filter((_, index) => !getTicks(sitting).includes(index))
 
 function askFollowUp(sitting: Sitting, index: number): Sitting {

@@ -5,6 +5,7 @@ import {
   getQuestion,
   getTicks,
   listMissed,
+  listUnticked,
   type Revisit,
   type Sitting,
   wasMissedLastTime,
@@ -47,16 +48,20 @@ export function renderQuestionWithAnswers(question: InterviewQuestion, style: St
   const { keyPoints, followUps } = question
   return joinParagraphs([
     renderQuestion(question, style),
-    [
-      style.paint('strong', 'Key points'),
-      ...keyPoints.flatMap((point) => wrapIndented(`  ${style.symbols.bullet} `, point, style.width)),
-    ],
+    renderPoints('Key points', keyPoints, style),
     renderFullAnswer(question, style),
     ...followUps.flatMap((followUp) => [
       renderFollowUp(question, followUp, style),
       renderSection('Answer', followUp.answer, style),
     ]),
   ])
+}
+
+function renderPoints(title: string, points: readonly string[], style: StudyRenderOptions): string[] {
+  return [
+    style.paint('strong', title),
+    ...points.flatMap((point) => wrapIndented(`  ${style.symbols.bullet} `, point, style.width)),
+  ]
 }
 
 function renderFullAnswer(
@@ -81,8 +86,8 @@ export function renderFollowUp(
   return renderSection(`Follow-up${position}`, followUp.question, style)
 }
 
-/** What the current stage adds to the ones before it. */
-export function renderSittingStage(sitting: Sitting, style: StudyRenderOptions): string[] {
+/** What the current stage adds to the ones before it. `selected` is the key point with the cursor, if there is one. */
+export function renderSittingStage(sitting: Sitting, style: StudyRenderOptions, selected?: number): string[] {
   const { stage } = sitting
   const question = getQuestion(sitting)
   switch (stage.kind) {
@@ -93,8 +98,13 @@ export function renderSittingStage(sitting: Sitting, style: StudyRenderOptions):
         ...wrap('Which points did you make? Make them all to mark this question as known.', style.width).map(
           (line) => style.paint('strong', line),
         ),
-        ...renderChecklist(sitting, style),
+        ...renderChecklist(sitting, style, selected),
       ]
+    case 'model-answer':
+      return joinParagraphs([
+        renderPoints('You missed', listUnticked(sitting), style),
+        renderSection('Model answer', question.answer, style),
+      ])
     case 'full-answer':
       return renderFullAnswer(question, style)
     case 'follow-up':
@@ -113,11 +123,16 @@ export function describeRatings(sitting: Sitting): string {
   return `You rated ${pluralize(rated, 'question')}: ${rated - missed} known, ${missed} missed.`
 }
 
-function renderChecklist(sitting: Sitting, { width, paint, symbols }: StudyRenderOptions): string[] {
-  // Screen readers have no glyph for a pass.
+function renderChecklist(
+  sitting: Sitting,
+  { width, paint, symbols }: StudyRenderOptions,
+  selected: number | undefined,
+): string[] {
+  // Screen readers have no glyph for a pass or a cursor.
   const tick = paint('good', symbols.passed || 'made')
   return getQuestion(sitting).keyPoints.flatMap((point, index) => {
-    const box = `  ${index + 1} [${getTicks(sitting).includes(index) ? tick : ' '}] `
+    const cursor = index === selected ? symbols.pointer || 'selected:' : ' '
+    const box = `${cursor} ${index + 1} [${getTicks(sitting).includes(index) ? tick : ' '}] `
     // The reminder waits for this stage, because any earlier it would give away part of the answer.
     const reminder = wasMissedLastTime(sitting, point) ? `${paint('warn', 'Missed last time:')} ` : ''
     return wrapIndented(box, reminder + point, width)
@@ -127,6 +142,7 @@ function renderChecklist(sitting: Sitting, { width, paint, symbols }: StudyRende
 const stageNames = {
   question: 'next question',
   'key-points': 'key points',
+  'model-answer': 'model answer',
   'full-answer': 'full answer',
   'follow-up': 'follow-up',
   'follow-up-answer': 'answer',

@@ -36,14 +36,24 @@ function play(actions: SittingAction[], questions = [createQuestion('a')]) {
 }
 
 it('goes from the key points through each follow-up, with a stage before each answer', () => {
-  expect(play(Array(6).fill(next)).stages).toEqual([
+  expect(play(Array(7).fill(next)).stages).toEqual([
     'key-points',
+    'model-answer',
     'follow-up',
     'follow-up-answer',
     'follow-up',
     'follow-up-answer',
     'summary',
   ])
+})
+
+it.each([
+  [[0, 2], 2, ['model-answer', 'follow-up']],
+  [[0, 1, 2], 2, ['follow-up', 'follow-up-answer']],
+  [[], 0, ['model-answer', 'summary']],
+])('shows the model answer only after a miss: ticks %j, %i follow-ups', (points, count, expected) => {
+  const question = createQuestion('a', { followUps: createQuestion('a').followUps.slice(0, count) })
+  expect(play([next, tick(...points), next, next], [question]).stages.slice(2)).toEqual(expected)
 })
 
 it.each([

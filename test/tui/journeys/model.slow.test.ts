@@ -52,7 +52,7 @@ function predictRating(
   if (isTick && !ticks.delete(key)) ticks.add(key)
   practice.ticks.set(id, ticks)
   const isComplete = ticks.size === keyPoints.length
-  const confirms = before.stage === 'key-points' && after.stage === 'follow-up'
+  const confirms = before.stage === 'key-points' && ['model-answer', 'follow-up'].includes(after.stage)
   const movesOn = ticks.size > 0 && ['question', 'summary'].includes(after.stage)
   if (confirms || movesOn || isComplete !== wasComplete) practice.ratings.set(id, isComplete)
 }

@@ -123,6 +123,8 @@ function describeChoices(sitting: Sitting, opensAnswer: boolean): string {
       return `Answer aloud. ${opensAnswer ? 'Enter: answer' : `${enter}, o: read without rating`}, ${others}`
     case 'key-points':
       return `Type their numbers, as in "1 2". Enter: none, o: full answer, ${others}`
+    case 'model-answer':
+      return `${enter}, o: full answer, ${others}`
     case 'follow-up':
       return `Answer aloud. ${enter}, o: main answer, ${others}`
     case 'follow-up-answer':

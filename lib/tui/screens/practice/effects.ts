@@ -37,6 +37,7 @@ export function openPractice(
 export function applyAction(
   before: Sitting,
   action: SittingAction,
+  selected: number,
   { services, dispatch, tryOrNotify }: AppStore,
 ): void {
   const { sitting, rating } = advanceSitting(before, action)
@@ -47,5 +48,5 @@ export function applyAction(
     })
   const isSummaryEmpty =
     sitting.stage.kind === 'summary' && sitting.results.size === 0 && sitting.upcoming.length === 0
-  dispatch(isSummaryEmpty ? { kind: 'pop' } : practiceSlot.set({ sitting }))
+  dispatch(isSummaryEmpty ? { kind: 'pop' } : practiceSlot.set({ sitting, selected }))
 }

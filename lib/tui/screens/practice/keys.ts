@@ -1,3 +1,4 @@
+import { clamp } from 'es-toolkit/math'
 import {
   advanceSitting,
   getQuestion,
@@ -16,7 +17,8 @@ import {
   type Keymap,
   withHelp,
 } from '../../kit/keys/keymap.ts'
-import { appKeys, back, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
+import { bindNextStep } from '../../kit/keys/next-step.ts'
+import { appKeys, back, bindSelection, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { protectPlayground } from '../playground/keys.ts'
 import { applyAction } from './effects.ts'
@@ -33,37 +35,38 @@ export function getPracticeKeymap(practice: PracticeState, state: AppState): Key
   return { bindings: [...listStageBindings(practice, state), ...shared] }
 }
 
-const send = (sitting: Sitting, action: SittingAction): Intent => ({
+/** The cursor returns to the top, unless `selected` places it. */
+const send = (sitting: Sitting, action: SittingAction, selected = 0): Intent => ({
   kind: `practice-${action.kind}`,
-  perform: (store) => applyAction(sitting, action, store),
+  perform: (store) => applyAction(sitting, action, selected, store),
 })
 
 function listStageBindings(practice: PracticeState, state: AppState): KeyBinding[] {
   const { sitting } = practice
-  const next = bind(
-    'open',
+  const next = bindNextStep(
     send(sitting, { kind: 'continue' }),
     'Go to the next step',
     nameNextStage(sitting),
   )
-  const toggle = send(sitting, { kind: 'toggle-answer' })
+  const toggle = send(sitting, { kind: 'toggle-answer' }, practice.selected)
   const bindAnswer = (label: string) =>
     withHelp('Show or hide the answer', bind('answer', toggle, 'Show or hide the model answer', label))
   const finish = bind('back', send(sitting, { kind: 'finish' }), 'End this sitting', 'end')
-  const moves = [
-    withHelp(
-      'Previous or next question',
-      bindPair('step', (by) => send(sitting, { kind: 'skip', by }), 'skip'),
-    ),
-    ...scrolling,
-  ]
+  const skip = withHelp(
+    'Previous or next question',
+    bindPair('step', (by) => send(sitting, { kind: 'skip', by }), 'skip'),
+  )
+  const moves = [skip, ...scrolling]
   switch (sitting.stage.kind) {
     case 'question':
       return [next, bindAnswer('just read'), finish, ...moves]
     case 'key-points': {
       const label = `save ${getTicks(sitting).length} of ${getQuestion(sitting).keyPoints.length}`
-      return [bindTicks(sitting), { ...next, label }, bindAnswer('full answer'), finish, ...moves]
+      const save = { ...next, label, scrollsFirst: false }
+      return [save, ...listChecklistBindings(practice), bindAnswer('full answer'), finish, skip, scrollPages]
     }
+    case 'model-answer':
+      return [next, bindAnswer('full answer'), finish, ...moves]
     case 'follow-up':
     case 'follow-up-answer':
       return [next, bindAnswer('main answer'), finish, ...moves]
@@ -74,19 +77,20 @@ function listStageBindings(practice: PracticeState, state: AppState): KeyBinding
   }
 }
 
-/** The checklist names these keys itself, because their number varies. */
-function bindTicks(sitting: Sitting): KeyBinding {
+/** The checklist names these keys itself, because the number of points varies. */
+function listChecklistBindings({ sitting, selected }: PracticeState): KeyBinding[] {
   const ticks = getTicks(sitting)
-  return {
-    meaning: 'tick',
-    intent(key) {
-      const point = Number(key) - 1
-      if (point >= getQuestion(sitting).keyPoints.length)
-        return { kind: 'notice', text: `There is no point ${key}.` }
-      const points = ticks.includes(point) ? ticks.filter((other) => other !== point) : [...ticks, point]
-      return send(sitting, { kind: 'tick', points })
-    },
+  const count = getQuestion(sitting).keyPoints.length
+  function toggle(point: number): Intent {
+    if (point >= count) return { kind: 'notice', text: `There is no point ${point + 1}.` }
+    const points = ticks.includes(point) ? ticks.filter((other) => other !== point) : [...ticks, point]
+    return send(sitting, { kind: 'tick', points }, point)
   }
+  return [
+    { meaning: 'tick', intent: (key) => toggle(Number(key) - 1) },
+    withHelp('Tick the selected point', bind('play', toggle(selected), 'Tick or untick the selected point')),
+    bindPair('move', (by) => practiceSlot.set({ selected: clamp(selected + by, 0, count - 1) })),
+  ]
 }
 
 function listSummaryBindings(practice: PracticeState, state: AppState): KeyBinding[] {
@@ -94,7 +98,7 @@ function listSummaryBindings(practice: PracticeState, state: AppState): KeyBindi
   const choice = choices[practice.selected]
   if (choice === undefined) return []
   const selection = bindSelection((by) =>
-    practiceSlot.set({ selected: Math.max(0, Math.min(choices.length - 1, practice.selected + by)) }),
+    practiceSlot.set({ selected: clamp(practice.selected + by, 0, choices.length - 1) }),
   )
   return [bindChoice(choice, state), ...(choices.length > 1 ? selection : [])]
 }

@@ -1,7 +1,6 @@
-import { Box, Text } from 'ink'
-import { useCallback } from 'react'
-import { getQuestion, type Sitting } from '../../../course/study/sitting.ts'
-import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { Box, Text, useWindowSize } from 'ink'
+import { useMemo } from 'react'
+import { getQuestion } from '../../../course/study/sitting.ts'
 import { hardWrap, wrap } from '../../../render/format/text.ts'
 import {
   describeRatings,
@@ -11,12 +10,13 @@ import {
   renderSittingStage,
 } from '../../../render/study/interview-text.ts'
 import type { StudyRenderOptions } from '../../../render/study/study-entries.ts'
-import { Pane } from '../../kit/components/pane.tsx'
+import { Pane, paneMargin } from '../../kit/components/pane.tsx'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { ChoiceList } from '../../kit/components/select-list.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { openPractice } from './effects.ts'
 import { getPracticeKeymap } from './keys.ts'
 import { listSummaryChoices, type PracticeState, practiceSlot, type SummaryChoice } from './state.ts'
@@ -31,44 +31,58 @@ function PracticeScreen({ screen: practice }: ScreenProps<PracticeState>) {
   const { sitting } = practice
   return (
     <Screen title="Interview practice">
-      {sitting.stage.kind === 'summary' ? <Summary practice={practice} /> : <Card sitting={sitting} />}
+      {sitting.stage.kind === 'summary' ? <Summary practice={practice} /> : <Card practice={practice} />}
     </Screen>
   )
 }
 
-function Card({ sitting }: { sitting: Sitting }) {
-  const { index, questions, stage } = sitting
+function Card({ practice }: { practice: PracticeState }) {
+  const { index, questions, stage } = practice.sitting
   const render = useMarkdown()
-  const renderLines = useCallback(
-    (options: RenderOptions) =>
-      renderCard(sitting, { ...options, render, hideCommandHints: true }).flatMap((line) =>
-        hardWrap(line, options.width),
+  const theme = useTheme()
+  const width = useWindowSize().columns - paneMargin
+  const lines = useMemo(
+    () =>
+      renderCard(practice, { ...theme, width, render, hideCommandHints: true }).flatMap((line) =>
+        hardWrap(line, width),
       ),
-    [sitting, render],
+    [practice, theme, width, render],
   )
+  const hasCursor = stage.kind === 'key-points'
   return (
     <Pane title={`${index + 1} of ${questions.length} in this sitting`} isFocused>
-      <ScrollText render={renderLines} resetKey={`${index} ${stage.kind}`} />
+      <ScrollText
+        render={() => lines}
+        resetKey={`${index} ${stage.kind}`}
+        focusRow={hasCursor ? lines.findIndex((line) => line.startsWith(theme.symbols.pointer)) : undefined}
+        hasPageKeys={hasCursor}
+      />
     </Pane>
   )
 }
 
 /** A screen has no scrollback, so each stage repeats the question that it's about. */
-function renderCard(sitting: Sitting, style: StudyRenderOptions): string[] {
+function renderCard({ sitting, selected }: PracticeState, style: StudyRenderOptions): string[] {
   const { stage } = sitting
   const question = getQuestion(sitting)
   const header = [...wrap(question.question, style.width).map((line) => style.paint('title', line)), '']
-  const lines = renderSittingStage(sitting, style)
+  const lines = renderSittingStage(sitting, style, selected)
+  const { up, down } = style.symbols.arrows
   const instruct = (text: string) => ['', ...wrap(text, style.width)]
   switch (stage.kind) {
     case 'question':
       return [...lines, ...instruct('Answer aloud, then press enter.')]
     case 'key-points':
-      return [...header, ...lines, ...instruct('Press the number of each point that you made, then enter.')]
+      return [
+        ...header,
+        ...lines,
+        ...instruct(`Tick each with its number, or with ${up} ${down} and space. Then press enter.`),
+      ]
     case 'follow-up':
       return [...header, ...lines, ...instruct('Answer aloud, then press enter.')]
     case 'follow-up-answer':
       return [...header, ...renderFollowUp(question, stage.followUp, style), '', ...lines]
+    case 'model-answer':
     case 'full-answer':
     case 'summary':
       return [...header, ...lines]

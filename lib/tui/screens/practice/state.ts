@@ -7,7 +7,7 @@ export type PracticeState = {
   sitting: Sitting
   tasks: readonly Task[]
   challenges: ListedChallenge[]
-  /** An index into the summary's choices. */
+  /** An index into the key points, or the summary's choices. */
   selected: number
 }
 
