@@ -21,8 +21,8 @@ const verdicts = {
 
 const labelWidth = 'target'.length
 const maxSlotWidth = 16
-/** The axis, the fanouts and the probabilities. */
-const reservedRows = 3
+/** The fanouts and the probabilities. A log scale has no 0 to draw a baseline at. */
+const reservedRows = 2
 /** A deeper scale would squeeze the target against the top. */
 const maxNinesPastTarget = 10
 /** With fewer, chance alone often makes a larger fanout look worse. */
@@ -72,7 +72,6 @@ export function renderFanoutChart(results: FanoutResults, canvas: Canvas): strin
   const legend = `${symbols.arrows.down} Upper bound: too few runs missed a node.`
   return [
     ...plot,
-    renderRow('', symbols.axis.corner, () => symbols.axis.horizontal.repeat(slotWidth)),
     renderRow('K', ' ', (bar) => paint(verdicts[bar.verdict].tone, center(nameBar(bar)))),
     renderRow('P', ' ', ({ label }) => center(label)),
     ...(bars.some(({ isBound }) => isBound) ? wrapSimple(legend, width) : []),
@@ -111,13 +110,14 @@ function fitScale(bars: Bar[], target: number, rows: number): Scale {
   return { rows, target, targetRow, ninesPerRow: targetNines / targetRow }
 }
 
-/** Labels the powers of ten. The last row gets a rounded label if no row under the target has one. */
+/** Labels each power of ten that is near a row's middle, and otherwise the last row, so that the scale has an end. */
 function labelRow(row: number, { rows, targetRow, ninesPerRow }: Scale): string {
   const isPowerOfTen = (at: number): boolean =>
-    Math.abs(at * ninesPerRow - Math.round(at * ninesPerRow)) < 1e-6
+    Math.abs(at * ninesPerRow - Math.round(at * ninesPerRow)) < Math.min(0.15, ninesPerRow / 2)
   if (row === targetRow) return 'target'
+  if (isPowerOfTen(row)) return formatRounded(10 ** -Math.round(row * ninesPerRow))
   const isOnlyLabel = row === rows - 1 && !range(targetRow + 1, rows).some(isPowerOfTen)
-  return isPowerOfTen(row) || isOnlyLabel ? formatRounded(10 ** (-row * ninesPerRow)) : ''
+  return isOnlyLabel ? formatRounded(10 ** (-row * ninesPerRow)) : ''
 }
 
 /** An arrow means "somewhere below here": for a bound, or a value off the scale. Only a probability of 0 draws nothing. */

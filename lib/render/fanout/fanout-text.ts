@@ -63,7 +63,7 @@ function wrapParagraphs({ width }: RenderOptions, paragraphs: string[]): string[
 
 function renderChart(results: FanoutResults, style: RenderOptions): string[] {
   if (results.rows.length <= 1) return []
-  const canvas = { ...style, width: Math.min(style.width, 64), height: 10 }
+  const canvas = { ...style, width: Math.min(style.width, 64), height: 9 }
   return [
     ...wrapSimple(nameFanoutChart(results), style.width).map((line) => style.paint('strong', line)),
     ...renderFanoutChart(results, canvas),

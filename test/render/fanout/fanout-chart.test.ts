@@ -14,19 +14,19 @@ const defaults = {
   model: 'forever',
 }
 
-function draw(changes: Partial<FanoutQuery>, { width = 44, height = 10, symbols = unicodeSymbols } = {}) {
+function draw(changes: Partial<FanoutQuery>, { width = 44, height = 9, symbols = unicodeSymbols } = {}) {
   const results = calculateFanout({ ...defaults, showsFormulas: false, ...changes } as FanoutQuery)
   return renderFanoutChart(results, { width, height, symbols, paint: paintPlain })
 }
 
 /** Reads the picture as a person would. A bar's `nines` come from its top, between the labels "1" and "target". */
 function read(lines: string[], target: number) {
-  const axisRow = lines.findIndex((line) => line.includes('└'))
-  const plot = lines.slice(0, axisRow)
+  const fanoutRow = lines.findIndex((line) => /^ +K /.test(line))
+  const plot = lines.slice(0, fanoutRow)
   expect(plot[0]).toMatch(/^ +1 │/)
   const ninesPerRow = -Math.log10(1 - target) / plot.findIndex((line) => /^target │╌/.test(line))
-  const labels = lines[axisRow + 2]?.trim().split(/ +/).slice(1) ?? []
-  const bars = [...(lines[axisRow + 1] ?? '').matchAll(/\[?(\d+)\]? [✓✗?]/g)].map((match, index) => {
+  const labels = lines[fanoutRow + 1]?.trim().split(/ +/).slice(1) ?? []
+  const bars = [...(lines[fanoutRow] ?? '').matchAll(/\[?(\d+)\]? [✓✗?]/g)].map((match, index) => {
     const column = plot.map((line) => line[match.index + Math.floor(match[0].length / 2)] ?? ' ')
     const row = column.findIndex((glyph) => !' ╌'.includes(glyph))
     const glyph = column[row]
@@ -42,9 +42,9 @@ const pair = { nodes: 12, crashed: 10, loss: 0.02, rounds: 8 }
 const countPairNines = (fanout: number) => -8 * Math.log10(1 - (0.98 * fanout) / 11)
 
 it.each([
-  [0.99, 10],
+  [0.99, 9],
   [0.95, 28],
-  [0.999, 10],
+  [0.999, 9],
   [0.99999, 28],
 ])('draws the bars and the axis where a closed form puts them: target %f, %i rows', (target, height) => {
   const { bars, ninesPerRow, plot } = read(draw({ ...pair, target }, { height }), target)
@@ -103,7 +103,7 @@ it('draws a sample without a miss at its upper bound', () => {
 
 it.each([
   [24, 5],
-  [44, 10],
+  [44, 9],
 ])('fits %i×%i in ASCII, and keeps the answer and the target', (width, height) => {
   const lines = draw({}, { width, height, symbols: asciiSymbols })
   expect(lines).toHaveLength(height)
