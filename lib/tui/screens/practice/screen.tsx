@@ -1,4 +1,4 @@
-import { Box, Text, useWindowSize } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled, useWindowSize } from 'ink'
 import { useMemo } from 'react'
 import { getQuestion } from '../../../course/study/sitting.ts'
 import { hardWrap, wrap } from '../../../render/format/text.ts'
@@ -48,15 +48,20 @@ function Card({ practice }: { practice: PracticeState }) {
       ),
     [practice, theme, width, render],
   )
+  const isScreenReader = useIsScreenReaderEnabled()
   const hasCursor = stage.kind === 'key-points'
   return (
     <Pane title={`${index + 1} of ${questions.length} in this sitting`} isFocused>
-      <ScrollText
-        render={() => lines}
-        resetKey={`${index} ${stage.kind}`}
-        focusRow={hasCursor ? lines.findIndex((line) => line.startsWith(theme.symbols.pointer)) : undefined}
-        hasPageKeys={hasCursor}
-      />
+      {isScreenReader ? (
+        <Text>{lines.join('\n')}</Text>
+      ) : (
+        <ScrollText
+          render={() => lines}
+          resetKey={`${index} ${stage.kind}`}
+          focusRow={hasCursor ? lines.findIndex((line) => line.startsWith(theme.symbols.pointer)) : undefined}
+          hasPageKeys={hasCursor}
+        />
+      )}
     </Pane>
   )
 }

@@ -66,3 +66,9 @@ it('names the selected point for a screen reader', async () => {
   const press = await startPractice(interview, undefined, true)
   expect(await press('enter', 'down', 'space')).toContain('selected: 2 [made] It is fast.')
 })
+
+it('gives a screen reader the whole of a long model answer', async () => {
+  const answer = `${'Words. '.repeat(200)}Finished.`
+  const press = await startPractice([createQuestion('a', { answer })], undefined, true)
+  expect(await press('enter', 'enter')).toContain('Finished.')
+})
