@@ -187,7 +187,7 @@ describe.concurrent('in a terminal', () => {
     ]
     const { code, text } = await runInTerminal(['interview', '--practice', '--task', '1.1'], { inputs })
     expect(code).toBe(0)
-    expect(text).toMatch(/You missed\s+\S A value costs.*Model answer.*Follow-up/s)
+    expect(text).toMatch(/You missed\S*\s+\S A value costs.*Model answer.*Follow-up/s)
     expect(text).toMatch(/0 known, 1 missed.*show 1\.1.*play 1\.1 --challenge no-dedup/s)
   })
 
