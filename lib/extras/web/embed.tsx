@@ -9,7 +9,7 @@ export function sanitizeData<T>(data: T): T {
   return JSON.parse(JSON.stringify(data, replace))
 }
 
-/** The player, followed by the data that player/main.tsx hydrates it with. */
+/** The player, followed by the data that player/main.tsx plays. */
 export function EmbeddedPlayer({ run }: { run: RunData }) {
   const sanitized = sanitizeData(run)
   return (

@@ -68,9 +68,10 @@ function explainReport(report: Report, trace: Trace): Explanation | undefined {
   return explainFailure(check, new Run(trace), { diagnosis })
 }
 
-function toPageStep({ at, node, arrow, calls }: ExplainedEvent): PageStep {
+function toPageStep({ at, text, node, arrow, calls }: ExplainedEvent): PageStep {
   return {
     at,
+    text,
     node,
     focus: arrow && { from: arrow.from, to: arrow.to },
     source: calls?.[0]?.keyLine,

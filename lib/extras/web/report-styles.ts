@@ -99,13 +99,14 @@ const sliderThumbs = ['-webkit-slider-thumb', '-moz-range-thumb']
 
 const clock = `
 .clock { position: sticky; top: 0; z-index: 2; padding-block: .625rem .375rem; box-shadow: 0 2px 10px #0002; }
-html { scroll-padding-top: 7rem; }
+html { scroll-padding-top: 9rem; }
 .controls { display: flex; align-items: center; gap: .375rem; white-space: nowrap; }
 .controls button { flex: none; min-width: 2.25rem; height: 2.25rem; border: 1px solid var(--strong-line);
   border-radius: .5rem; background: none; }
 .controls .play { width: 4.25rem; border: 0; background: var(--accent); color: var(--surface); font-weight: 600; }
 .now { min-width: 4.25rem; margin-left: .375rem; font-variant-numeric: tabular-nums; }
-.status { flex: 1; overflow: hidden; text-overflow: ellipsis; }
+.status { flex: 1; } .step { margin: .25rem 0 0; font-size: .875rem; }
+.status, .step { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .keys { color: var(--muted); font-size: .8125rem; }
 /* The slider and the plots share these margins, which lines their cursors up. */
 .track { position: relative; margin: .25rem .75rem 0 3.25rem; }

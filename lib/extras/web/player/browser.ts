@@ -6,15 +6,17 @@ export type PageElement = {
   scrollTop: number
   clientHeight: number
   getBoundingClientRect(): { top: number; bottom: number }
+  closest(selector: string): PageElement | null
   querySelector(selector: string): PageElement | null
-  addEventListener(type: 'click', listener: ClickListener): void
-  removeEventListener(type: 'click', listener: ClickListener): void
+  querySelectorAll(selector: string): Iterable<PageElement>
+  /** Whether a radio button is selected. */
+  checked: boolean
+  onclick: (() => void) | null
 }
 
-type ClickListener = (event: { target: { value?: string } }) => void
-
 export const browser = globalThis as unknown as {
-  document: { querySelectorAll(selector: string): Iterable<PageElement> }
+  document: PageElement
+  scrollBy(x: number, y: number): void
   matchMedia(query: string): { matches: boolean }
   requestAnimationFrame(callback: (now: number) => void): number
   cancelAnimationFrame(id: number): void

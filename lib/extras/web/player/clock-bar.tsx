@@ -1,6 +1,7 @@
 import type { KeyboardEvent } from 'react'
 import { formatTime } from '../../../common/format.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../../render/viewer/timeline.ts'
+import { Prose } from './panel.tsx'
 import type { RunData } from './run-data.ts'
 import { Band, toX } from './time-plot.tsx'
 import type { ClockControls } from './use-clock.ts'
@@ -10,12 +11,17 @@ export function ClockBar({ run, clock, status }: { run: RunData; clock: ClockCon
   const { at, isPlaying, seek, togglePlay } = clock
   const moveByEvent = (direction: 1 | -1) => seek({ at: findAdjacentKeyframe(timeline, at, direction) })
 
+  const step = steps[clock.step]
+  const isPastStep = step !== undefined && step.at < at
+
+  /** Before the first step and after the last, the next stop is that end of the run. */
   function moveByStep(direction: 1 | -1) {
-    const isPastStep = (steps[clock.step]?.at ?? at) < at
-    const step = direction === -1 && isPastStep ? clock.step : clock.step + direction
-    const target = steps[step]
-    if (target) seek({ at: target.at, step })
-    else if (steps.length === 0) moveByEvent(direction)
+    if (steps.length === 0) return moveByEvent(direction)
+    const index = direction === -1 && isPastStep ? clock.step : clock.step + direction
+    const target = steps[index]
+    const end = timeline.at(direction === 1 ? -1 : 0)?.at ?? at
+    if (target) seek({ at: target.at, step: index })
+    else if (end !== at) seek({ at: end })
   }
 
   function handleKey(event: KeyboardEvent) {
@@ -48,6 +54,16 @@ export function ClockBar({ run, clock, status }: { run: RunData; clock: ClockCon
         <span className="status">{status}</span>
         <span className="keys">{`On the slider: ←→ event · ${steps.length > 0 ? '↑↓ step · ' : ''}space play`}</span>
       </div>
+      {steps.length > 0 && (
+        <p className="step">
+          <b>
+            {step
+              ? `${isPastStep ? 'After step' : 'Step'} ${clock.step + 1} of ${steps.length}`
+              : 'Before step 1'}
+          </b>{' '}
+          {!isPastStep && <Prose text={step?.text ?? ''} />}
+        </p>
+      )}
       <div className="track">
         <svg width="100%" height={24} aria-hidden="true">
           <rect className="rail" width="100%" y={10} height={4} rx={2} />
@@ -62,8 +78,8 @@ export function ClockBar({ run, clock, status }: { run: RunData; clock: ClockCon
               className="outage warn"
             />
           ))}
-          {steps.map((step, index) => (
-            <circle key={index} className="stop" cx={toX(timeline, step.at)} cy={12} r={3.5} />
+          {steps.map((stop, index) => (
+            <circle key={index} className="stop" cx={toX(timeline, stop.at)} cy={12} r={3.5} />
           ))}
           {failedAt !== undefined && (
             <circle className="stop bad" cx={toX(timeline, failedAt)} cy={12} r={5} />

@@ -1,8 +1,10 @@
-import { hydrateRoot } from 'react-dom/client'
+import { createRoot } from 'react-dom/client'
 import { browser } from './browser.ts'
 import { RunPlayer } from './player.tsx'
 
 for (const root of browser.document.querySelectorAll('[data-player]')) {
   const run = JSON.parse(root.nextElementSibling?.textContent ?? '')
-  hydrateRoot(root, <RunPlayer run={run} explanation={root.parentElement?.querySelector('.explanation')} />)
+  const choices = [...(root.parentElement?.querySelectorAll('.explanation input') ?? [])]
+  // Hydration would need identical markup, and an earlier release may have saved a class's section.
+  createRoot(root).render(<RunPlayer run={run} choices={choices} />)
 }

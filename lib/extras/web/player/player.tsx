@@ -1,5 +1,5 @@
-import { useEffect } from 'react'
-import type { PageElement } from './browser.ts'
+import { useLayoutEffect } from 'react'
+import { browser, type PageElement } from './browser.ts'
 import { Chart } from './chart.tsx'
 import { ClockBar } from './clock-bar.tsx'
 import { HistoryTable } from './history.tsx'
@@ -9,26 +9,25 @@ import { type RunData, sampleAt } from './run-data.ts'
 import { PropagationTable } from './table.tsx'
 import { useClock } from './use-clock.ts'
 
-/** Rendered into the page when it's written, and then hydrated by main.tsx, which passes the `explanation` that it follows. */
-export function RunPlayer({
-  run,
-  explanation,
-}: {
-  run: RunData
-  explanation?: PageElement | null | undefined
-}) {
+const noChoices: PageElement[] = []
+
+/**
+ * Rendered into the page when it's written, and again by main.tsx. That passes `choices`, the explanation's radio button
+ * for each step. The selected one is always the last step that the clock has reached.
+ */
+export function RunPlayer({ run, choices = noChoices }: { run: RunData; choices?: PageElement[] }) {
   const { steps, events, chart, sources, omissions, status, network, history, table } = run
-  const clock = useClock(run)
+  const clock = useClock(
+    run,
+    choices.findIndex(({ checked }) => checked),
+  )
   const { at, seek } = clock
-  useEffect(() => {
+  useLayoutEffect(() => {
     // Unlike "change", this also fires for the event that's already selected. Arrow keys fire it too.
-    const follow = ({ target }: { target: { value?: string } }) => {
-      const step = Number(target.value)
-      if (steps[step]) seek({ at: steps[step].at, step })
-    }
-    explanation?.addEventListener('click', follow)
-    return () => explanation?.removeEventListener('click', follow)
-  }, [explanation, steps, seek])
+    for (const [step, choice] of choices.entries())
+      choice.onclick = () => seek({ at: steps[step]?.at ?? 0, step })
+  }, [choices, steps, seek])
+  useLayoutEffect(() => selectChoice(choices, clock.step), [choices, clock.step])
   const reached = steps[clock.step]
   // Once the clock moves on, a step no longer says which node and line are running.
   const step = reached?.at === at ? reached : undefined
@@ -40,6 +39,7 @@ export function RunPlayer({
   return (
     <>
       {hasDuration && <ClockBar run={run} clock={clock} status={sampleAt(status, at) ?? ''} />}
+      {omissions.length > 0 && <p className="omissions muted">{omissions.join(' ')}</p>}
       <div className="columns">
         {network && <Network run={run} network={network} at={at} node={step?.node} focus={reached?.focus} />}
         {events.length > 0 && (
@@ -52,7 +52,14 @@ export function RunPlayer({
         {table && <PropagationTable table={table} at={at} node={step?.node} />}
         {source && <Source source={source} current={line} anchor={lastCitation?.line} />}
       </div>
-      {omissions.length > 0 && <p className="omissions muted">{omissions.join(' ')}</p>}
     </>
   )
+}
+
+/** Each event's code has its own height, so this scrolls to keep the player, which is below it, under the pointer. */
+function selectChoice(choices: PageElement[], step: number): void {
+  const measure = (): number => choices[0]?.closest('.verdict')?.getBoundingClientRect().bottom ?? 0
+  const before = measure()
+  for (const [index, choice] of choices.entries()) choice.checked = index === step
+  browser.scrollBy(0, measure() - before)
 }

@@ -17,6 +17,7 @@ export function sampleAt<T>(series: TimeSeries<T>, at: number): T | undefined {
 /** Everything that the player draws. It's embedded in the page as JSON, so every number is finite. */
 export type RunData = {
   timeline: Timeline
+  /** The clock of a page without scripts or without an explanation. */
   initial: PlayerClock
   failedAt: number | undefined
   status: TimeSeries<string>
@@ -41,6 +42,7 @@ export type PlayerClock = { at: number; step?: number | undefined }
 /** A stop of the clock: one of the explanation's events, or the crash. */
 export type PageStep = {
   at: number
+  text?: string | undefined
   node?: string | undefined
   /** The highlighted link. */
   focus?: { from: string; to: string } | undefined

@@ -9,8 +9,9 @@ export type ClockControls = ReturnType<typeof useClock>
 const jumpIntervalMs = 700
 
 /** The one clock that every view of a run follows. `step` is -1 before the first step. */
-export function useClock({ timeline, initial, steps }: RunData) {
-  const [clock, setClock] = useState(initial)
+export function useClock({ timeline, initial, steps }: RunData, openingStep: number) {
+  const [opening] = useState(steps[openingStep] ? { at: steps[openingStep].at, step: openingStep } : initial)
+  const [clock, setClock] = useState(opening)
   /** The position that playback started from, while it's playing. */
   const [origin, setOrigin] = useState<number>()
 
@@ -39,7 +40,7 @@ export function useClock({ timeline, initial, steps }: RunData) {
 
   function togglePlay() {
     // A page opens at the failure or at the end, where there's little left to play.
-    const position = clock === initial ? 0 : timeToPosition(timeline, clock.at) % 1
+    const position = clock === opening ? 0 : timeToPosition(timeline, clock.at) % 1
     setOrigin(origin === undefined ? position : undefined)
   }
 
