@@ -43,8 +43,7 @@ export function renderReportSection({
   const explanation = reported ?? (trace && explainReport(input.report, trace))
   const steps = explanation?.events.map(toPageStep) ?? (crash ? [toCrashStep(crash, report)] : [])
   const run = trace && buildRunData({ viewer: createViewer(trace, check, { explanation }), steps, bundle })
-  const notes: string[] = []
-  const [source] = run ? [] : sanitizeData(listPageSources(bundle, [], (note) => notes.push(note)))
+  const [source] = run ? [] : sanitizeData(listPageSources(bundle, []))
   return renderToString(
     <section id={report.task} className="stack report">
       {title !== undefined && <h2 className="task">{`${report.task} ${title}`}</h2>}
@@ -55,7 +54,6 @@ export function renderReportSection({
         <Measurements report={report} />
       </div>
       {source && <Source source={source} current={report.line} />}
-      {notes.length > 0 && <p className="omissions muted">{sanitizeData(notes.join(' '))}</p>}
     </section>,
   )
 }

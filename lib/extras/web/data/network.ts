@@ -10,7 +10,7 @@ import type { PageNetwork, TimeSeries } from '../player/run-data.ts'
 import { networkMargin, networkWidth, placeNodes } from './network-layout.ts'
 import { formatValueName, sampleSeries } from './sampling.ts'
 
-export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
+export function buildPageNetwork(viewer: RunViewerState, hasFlights: boolean): PageNetwork | undefined {
   const shape = getRunShape(viewer.network)
   // Only a value that a client wrote spreads from node to node.
   const flow = viewer.flow.value?.written ? viewer.flow : { ...viewer.flow, value: undefined }
@@ -32,6 +32,7 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
   const { caption, getStates } = buildNodeMarkers({ ...viewer, flow })
   return {
     caption,
+    note: hasFlights ? undefined : "Messages aren't animated, because the run has too many.",
     width: networkWidth,
     height: Math.max(...points.map(({ y }) => y)) + networkMargin,
     radius: Math.round(Math.max(7, Math.min(22, gap * (shape.kind === 'grid' ? 0.28 : 0.38)))),

@@ -8,7 +8,7 @@ import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { getBlameTime } from '../../../report/blame.ts'
 import type { Bundle } from '../../../runtime/program/bundle.ts'
-import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
+import type { PageChart, PageStep, RunData, TimeSeries } from '../player/run-data.ts'
 import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
 import { formatValueName, sampleSeries, sortTimes } from './sampling.ts'
@@ -42,7 +42,7 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const keyMoments = focus
     ? anchors
     : [...downsample(keyframes, 6), ...downsample(steps, 12).map(({ at }) => at)]
-  const events = pickPageEvents(network, keyMoments, until, omit)
+  const { events, hasFlights } = pickPageEvents(network, keyMoments, until, omit)
   const plot = chart?.plot(viewer.node)
   // The axis is stretched around messages so that they visibly travel, unless that would distort a line chart.
   const eventTimes =
@@ -53,13 +53,16 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
     ...anchors,
     ...failureTimes,
     ...keyframes,
-    ...downsample(eventTimes, maxKeyframes),
+    ...downsample(
+      eventTimes.filter((at) => at <= until),
+      maxKeyframes,
+    ),
   ])
   // JSON has no Infinity.
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
   const times = timeline.map(({ at }) => at)
   const history = hasHistory(viewer) ? buildPageHistory(viewer) : undefined
-  const table = history ? undefined : buildPageTable(viewer, times, omit)
+  const table = history ? undefined : buildPageTable(viewer, times)
   return {
     timeline,
     initial: { at: viewer.at },
@@ -77,27 +80,28 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
       network.partitions.flatMap(({ from, to }) => [from, to]),
       (at) => findPartitionSides(network, at),
     ),
-    network: buildPageNetwork(viewer),
+    network: buildPageNetwork(viewer, hasFlights),
     history,
     table,
-    chart: plot && trimPlot(plot, until, omit),
-    sources: listPageSources(bundle, steps, omit),
+    chart: plot && trimPlot(plot, until),
+    sources: listPageSources(bundle, steps),
     omissions: [...omissions],
   }
 }
 
 const maxChartPoints = 1500
 
-function trimPlot(plot: ChartPlot, until: number, omit: (note: string) => void): ChartPlot {
+function trimPlot(plot: ChartPlot, until: number): PageChart {
+  let note: string | undefined
   const limit = Math.floor(maxChartPoints / (plot.kind === 'lines' ? plot.lines : plot.lanes).length)
   function trim<T>(series: TimeSeries<T>): TimeSeries<T> {
     const visible = series.filter(([at]) => at <= until)
-    if (visible.length > limit) omit('The chart skips some changes.')
+    if (visible.length > limit) note = 'The chart skips some changes.'
     return downsample(visible, limit)
   }
   return plot.kind === 'lines'
-    ? { ...plot, lines: plot.lines.map(({ label, points }) => ({ label, points: trim(points) })) }
-    : { ...plot, lanes: plot.lanes.map(({ node, cells }) => ({ node, cells: trim(cells) })) }
+    ? { ...plot, lines: plot.lines.map(({ label, points }) => ({ label, points: trim(points) })), note }
+    : { ...plot, lanes: plot.lanes.map(({ node, cells }) => ({ node, cells: trim(cells) })), note }
 }
 
 function buildStatus({

@@ -18,11 +18,7 @@ export const isShipped = (file: string) => file.startsWith(join(findPackageRoot(
  * The program's main file and the files that steps cite, except for reference solutions. The text comes from the
  * bundle and never from disk, so it's what ran.
  */
-export function listPageSources(
-  bundle: Bundle | undefined,
-  steps: Pick<PageStep, 'source'>[],
-  omit: (note: string) => void,
-): PageSource[] {
+export function listPageSources(bundle: Bundle | undefined, steps: Pick<PageStep, 'source'>[]): PageSource[] {
   if (bundle === undefined) return []
   const sources = getKind(bundle).listSources(bundle)
   const citations = steps.flatMap(({ source }) => source ?? [])
@@ -33,10 +29,11 @@ export function listPageSources(
     const lines = text.trimEnd().split(lineBreaks[getLanguage(file)])
     const cited = citations.find((citation) => citation.file === file)?.line ?? 0
     const start = Math.max(0, Math.min(cited - maxLines / 2, lines.length - maxLines))
-    if (lines.length > maxLines) omit(`Only ${maxLines} of the ${lines.length} lines of ${file} are shown.`)
     return [
       {
         file,
+        note:
+          lines.length > maxLines ? `Only ${maxLines} of the ${lines.length} lines are shown.` : undefined,
         firstLine: start + 1,
         lines: lines.slice(start, start + maxLines).map((line) => clip(line, 240)),
       },

@@ -45,21 +45,19 @@ export function buildPageHistory(viewer: RunViewerState): PageHistory {
 }
 
 /** Records a busy run's snapshots. They're exact at `anchors`, and at as many changes of a replica as the limits allow. */
-export function buildPageTable(
-  viewer: RunViewerState,
-  anchors: number[],
-  omit: (note: string) => void,
-): PageTable | undefined {
+export function buildPageTable(viewer: RunViewerState, anchors: number[]): PageTable | undefined {
   const { network, focus } = viewer
   if (!(focus ? hasReplicaState(network) : hasPropagation(network))) return undefined
   const { changeTimes, nodes, values } = network.propagation
   const budget = Math.max(2, Math.min(maxSamples, Math.ceil(maxEvaluations / (nodes.length * values.length))))
   const times = sortTimes([...anchors, ...downsample(changeTimes, budget)])
-  if (changeTimes.length > budget)
-    omit(`The table was sampled at ${times.length} times, and can lag between them.`)
 
   const table: PageTable = {
     failure: renderFailure(viewer, unwrapped),
+    note:
+      changeTimes.length > budget
+        ? `The table was sampled at ${times.length} times, and can lag between them.`
+        : undefined,
     frames: [],
     columns: [],
     rows: [],

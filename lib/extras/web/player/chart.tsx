@@ -1,15 +1,14 @@
 import { memo } from 'react'
 import type { FrameCell } from '../../../analysis/table/frame.ts'
 import { formatMetric } from '../../../common/format.ts'
-import type { ChartPlot } from '../../../render/chart/chart-model.ts'
 import { describeCell } from '../../../render/format/cells.ts'
 import { timeToPosition } from '../../../render/viewer/timeline.ts'
 import { Panel } from './panel.tsx'
-import type { RunData } from './run-data.ts'
+import type { PageChart, RunData } from './run-data.ts'
 import { getCellClass } from './states.tsx'
 import { Band, plotTop, TimePlot, toX } from './time-plot.tsx'
 
-type ChartProps<Kind> = { run: RunData; chart: ChartPlot & { kind: Kind } }
+type ChartProps<Kind> = { run: RunData; chart: PageChart & { kind: Kind } }
 
 const linesHeight = 180
 const laneHeight = 20
@@ -34,7 +33,7 @@ export function Chart({ run, chart, at }: ChartProps<string> & { at: number }) {
         glyph: cell.status === 'correct' ? '──' : '▬',
       }))
   return (
-    <Panel name="chart" title={chart.title}>
+    <Panel name="chart" title={chart.title} note={chart.note}>
       <TimePlot
         run={run}
         at={at}

@@ -4,7 +4,7 @@ import { Panel, Scroller } from './panel.tsx'
 import type { PageEvent, PageSource } from './run-data.ts'
 
 const getTone = ({ kind, flight }: PageEvent) =>
-  flight?.isDropped ? 'bad' : kind === 'fault' ? 'warn' : undefined
+  flight?.isDropped ? 'bad' : kind === 'fault' || kind === 'gap' ? 'warn' : undefined
 
 export const Events = memo(({ events, current }: { events: PageEvent[]; current: number }) => (
   <Panel name="events" title="Events" caption="Messages, faults and logs">
@@ -25,7 +25,7 @@ export const Events = memo(({ events, current }: { events: PageEvent[]; current:
 type SourceProps = { source: PageSource; current: number | undefined; anchor?: number | undefined }
 
 export const Source = memo(({ source, current, anchor }: SourceProps) => (
-  <Panel name="source" title="Source" caption={source.file}>
+  <Panel name="source" title="Source" caption={source.file} note={source.note}>
     <Scroller label={`Source of ${source.file}`} current={`${source.file}:${current ?? anchor}`}>
       <pre>
         {source.lines.map((text, index) => {

@@ -84,7 +84,7 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
     .map(({ id }, index) => `${id} ${describeCell(states[index] ?? {})}`.trim())
     .join(', ')
   return (
-    <Panel name="network" title="Network" caption={network.caption}>
+    <Panel name="network" title="Network" caption={network.caption} note={network.note}>
       <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={description}>
         {focus && drawLine(focus.from, focus.to, 'focus')}
         {listLinks(run, network, at).map(({ key, a, b, cutMark }) => {

@@ -1,15 +1,22 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { PageElement } from './browser.ts'
 
-type PanelProps = { name: string; title: string; caption?: string | undefined; children: ReactNode }
+type PanelProps = {
+  name: string
+  title: string
+  caption?: string | undefined
+  note?: string | undefined
+  children: ReactNode
+}
 
-export function Panel({ name, title, caption, children }: PanelProps) {
+export function Panel({ name, title, caption, note, children }: PanelProps) {
   return (
     <div className={`card ${name}`}>
       <div className="panel-head">
         <h3>{title}</h3>
         {caption && <p className="muted">{caption}</p>}
       </div>
+      {note && <p className="aside">{note}</p>}
       {children}
     </div>
   )

@@ -30,11 +30,16 @@ export type RunData = {
   /** A small run has a history, and a busy one a table of snapshots. */
   history: PageHistory | undefined
   table: PageTable | undefined
-  chart: ChartPlot | undefined
+  chart: PageChart | undefined
   sources: PageSource[]
-  /** Sentences that say what was left out to keep the page small. */
+  /** Sentences that say what every panel leaves out. */
   omissions: string[]
 }
+
+/** `note` says what a panel leaves out to keep the page small. */
+type Abridged = { note?: string | undefined }
+
+export type PageChart = ChartPlot & Abridged
 
 /** Several steps can share a time, so `step` says which one is selected. If undefined, it follows `at`. */
 export type PlayerClock = { at: number; step?: number | undefined }
@@ -49,13 +54,14 @@ export type PageStep = {
   source?: { file: string; line: number } | undefined
 }
 
-/** `id` is an index into `Trace.events`. Only a message between nodes has a `flight`. */
-export type PageEvent = Pick<ExplainedEvent, 'at' | 'kind' | 'text'> & {
+/** `id` is an index into `Trace.events`. Only a message between nodes has a `flight`. A gap stands for omitted events. */
+export type PageEvent = Pick<ExplainedEvent, 'at' | 'text'> & {
   id: number
+  kind: ExplainedEvent['kind'] | 'gap'
   flight?: { from: string; to: string; sentAt: number; endsAt: number; isDropped: boolean } | undefined
 }
 
-export type PageNetwork = {
+export type PageNetwork = Abridged & {
   caption: string
   isFullMesh: boolean
   width: number
@@ -82,7 +88,7 @@ export type PageHistory = {
 }
 
 /** Frames mostly repeat each other, so they refer to their parts by index. */
-export type PageTable = {
+export type PageTable = Abridged & {
   /** A failed run's headline, and then its blamed event and its marks. */
   failure: string[]
   frames: TimeSeries<Omit<TableFrame, 'columns' | 'rows'> & { columns: number; rows: number[] }>
@@ -105,4 +111,4 @@ export function unpackFrame({ frames, columns, rows, cells }: PageTable, at: num
 }
 
 /** An excerpt that starts at `firstLine`. `file` is relative to the graded file's folder. */
-export type PageSource = { file: string; firstLine: number; lines: string[] }
+export type PageSource = Abridged & { file: string; firstLine: number; lines: string[] }

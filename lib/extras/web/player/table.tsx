@@ -19,6 +19,7 @@ export function PropagationTable({ table, at, node }: TableProps) {
     <Panel
       name={columns.length > 4 ? 'propagation wide' : 'propagation'}
       title="Propagation table"
+      note={table.note}
       caption={failure ?? (marks.length > 0 ? `${unicodeSymbols.failed} ${headline}` : headline)}
     >
       {blame.map((line) => (
