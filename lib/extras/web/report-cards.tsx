@@ -1,3 +1,4 @@
+import { formatList } from '../../common/format.ts'
 import { localizeCommands } from '../../course/launcher.ts'
 import { paintPlain } from '../../render/format/paint.ts'
 import { unicodeSymbols } from '../../render/format/symbols.ts'
@@ -12,8 +13,8 @@ import {
   formatSummaryWithCommand,
   realTimeLabel,
 } from '../../render/wording/commands.ts'
-import { renderDebriefTable } from '../../render/wording/debrief-table.ts'
-import { listMetrics } from '../../render/wording/metrics.ts'
+import { renderPlot } from '../../render/wording/debrief-table.ts'
+import { formatDebriefTable, listMetrics } from '../../render/wording/metrics.ts'
 import { describeSlip } from '../../render/wording/slip-wording.ts'
 import { describeVerdict, formatPassStands, getVerdictBadge } from '../../render/wording/verdict-wording.ts'
 import type { Explanation } from '../../report/explanation.ts'
@@ -23,7 +24,7 @@ import { describeFatalError, failedChecks, findLeadingCheck } from '../../report
 import type { DebriefFindings } from '../../rules/grader/lesson.ts'
 import { ExplanationView } from './explanation/explanation.tsx'
 import { Comparison } from './explanation/sequence.tsx'
-import { Panel, Prose } from './player/panel.tsx'
+import { Panel, Prose, Scroller } from './player/panel.tsx'
 
 type CardProps = { report: Report; fileArg?: string | undefined }
 
@@ -60,7 +61,7 @@ export function VerdictCard({
       <div className="columns">
         {cause && !cause.unusualData && <LikelyCause cause={cause} slug={mistake?.slug} />}
         <div>
-          {frame && !explanation && <pre className="frame">{frame}</pre>}
+          {frame && !explanation && <Frame label="Code" text={frame} />}
           <GrowthTable growth={report.growth} />
           {check && <CheckContext check={check} />}
           {realTimeCommand && <Command label={realTimeLabel} command={realTimeCommand} />}
@@ -86,13 +87,44 @@ export function VerdictCard({
 }
 
 function Findings({ findings }: { findings: DebriefFindings }) {
-  const lines = renderDebriefTable(findings, { width: Infinity, paint: paintPlain, symbols: unicodeSymbols })
+  const { head, rows, align } = formatDebriefTable(findings.table)
+  const plot =
+    findings.plot &&
+    renderPlot(findings.table, findings.plot, { width: Infinity, paint: paintPlain, symbols: unicodeSymbols })
   return (
     <>
       <p className="lead">
         <Text>{formatSummaryWithCommand(findings)}</Text>
       </p>
-      <pre className="frame">{lines.join('\n')}</pre>
+      <Scroller label="Measurements">
+        <table className="debrief">
+          <thead>
+            <tr>
+              {head.map((heading, column) => (
+                <th key={column} scope="col" className={align[column]}>
+                  {heading}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(([name, ...cells], row) => (
+              <tr key={row}>
+                <th scope="row">{name}</th>
+                {cells.map((cell, column) => (
+                  <td key={column} className={align[column + 1]}>
+                    {cell}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </Scroller>
+      {plot && <Frame label="Plot" text={plot.plotted.join('\n')} />}
+      {plot && plot.omitted.length > 0 && (
+        <p className="aside">{`The plot has no room for ${formatList(plot.omitted)}.`}</p>
+      )}
       {findings.method && (
         <p className="muted">
           <Text>{findings.method}</Text>
@@ -209,7 +241,16 @@ export function Measurements({ report }: CardProps) {
 }
 
 function GrowthTable({ growth }: Pick<Report, 'growth'>) {
-  return growth && <pre className="frame">{renderGrowth(growth, { width: 80 }).join('\n')}</pre>
+  return growth && <Frame label="Growth" text={renderGrowth(growth, { width: 80 }).join('\n')} />
+}
+
+/** Text whose columns line up, so it scrolls instead of wrapping. */
+function Frame({ label, text }: { label: string; text: string }) {
+  return (
+    <Scroller label={label}>
+      <pre className="frame">{text}</pre>
+    </Scroller>
+  )
 }
 
 function CheckContext({ check }: { check: CheckResult }) {

@@ -16,16 +16,22 @@ h1 { margin-bottom: 1.25rem; }
 
 const cards = `
 .verdict { border-top: 4px solid var(--bad); } .verdict.passed { border-top-color: var(--good); }
-.verdict .columns:not(:has(p)) { display: none; } .verdict h2:not(:has(~ p, ~ * p)) { margin: 0; }
+.verdict .columns:not(:has(p, pre)) { display: none; } .verdict h2:not(:has(~ p, ~ * p)) { margin: 0; }
 .verdict h2 { margin-bottom: .75rem; } .verdict h3 { font-size: 1.125rem; }
 .verdict > p:last-child { margin: 0; }
 .lead { white-space: pre-line; }
 .cause { align-self: start; padding: .875rem 1rem .5rem; border-radius: .5rem; background: var(--accent-soft); }
 .cause h3 { color: var(--accent); }
 .command { color: var(--text); user-select: all; }
-.frame { margin: .5rem 0; padding: .75rem; border-radius: .5rem; background: var(--background); white-space: pre-wrap; }
+.frame { margin: .5rem 0; padding: .75rem; border-radius: .5rem; background: var(--background); overflow-x: auto; }
+.scroll > .frame { min-width: max-content; }
+.debrief { margin-bottom: .5rem; font-size: .875rem; overflow-wrap: normal; }
+.debrief :is(th, td) { padding-inline: clamp(.25rem, 1vw, .75rem); } .debrief thead { vertical-align: bottom; }
+.debrief tbody th { position: sticky; left: 0; background: var(--surface); font-weight: normal; }
+.debrief .right { text-align: right; } .debrief td.right { white-space: nowrap; }
 .checks { flex-grow: 4; }
-.checks ul > li { display: grid; grid-template-columns: 6.5rem minmax(0, 1fr); gap: .5rem;
+.checks ul { display: grid; grid-template-columns: max-content minmax(0, 1fr); }
+.checks ul > li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; column-gap: .75rem;
   align-items: baseline; padding: .5rem 0; border-top: 1px solid var(--line); }
 .checks .badge { justify-self: start; } .checks p { margin: 0; }
 .columns > .metrics { flex-basis: 16rem; align-self: start; }
@@ -43,10 +49,15 @@ const explanation = `
 .event:hover { --fill: var(--background); }
 .event:has(:checked) { --fill: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
 .event:has(:focus-visible) { outline: 2px solid var(--accent); z-index: 1; }
-.lanes { position: relative; display: flex; flex-direction: column; align-items: start; gap: .25rem; padding: .375rem 0; }
+.lanes { container-type: inline-size; position: relative; display: flex; flex-direction: column; align-items: start; gap: .25rem; padding: .375rem 0; }
 .lanes > * { position: relative; }
 .lanes > .lifeline { position: absolute; inset-block: 0; border-left: 2px solid var(--strong-line); opacity: .5; }
-.sentence, .change { left: .5rem; padding: 0 .25rem; border-radius: .25rem; background: var(--fill); }
+.sentence, .change, .message { padding: 0 .25rem; border-radius: .25rem; background: var(--fill); }
+/* Text starts at --x, or is centered on it. If its lane is too narrow, it moves left instead of breaking a word. */
+.sentence, .change { max-width: max(100cqw - var(--x, 0px) - .5rem, min(100cqw, 16rem));
+  translate: min(var(--x, 0px) + .5rem, 100cqw - 100%); }
+.message { translate: clamp(0px, var(--x) - 50%, 100cqw - 100%); font: .8125rem/1.5 var(--mono); text-align: center; }
+.message + .arrow { margin-top: -.25rem; padding: 0; } .message.dropped { color: var(--bad); }
 .sentence.missing, .sentence.error { color: var(--bad); font-weight: 600; } .sentence.fault { background: var(--warn-soft); color: var(--warn); }
 .change { border: 1px solid; color: var(--accent); font: .8125rem/1.5 var(--mono); }
 .arrow { margin-bottom: .375rem; padding: 0 .875rem .125rem; border-bottom: 2px solid; font: .8125rem/1.5 var(--mono); text-align: center; }
@@ -187,7 +198,10 @@ const media = `
   .tick.minor, .state-name { display: none; }
   .plot { font-size: 11px; } 
   .controls { flex-wrap: wrap; row-gap: .125rem; } .status { flex-basis: 100%; font-size: .8125rem; }
-  .checks ul > li { display: block; }
+  .checks ul, .checks ul > li { display: block; }
+  .row { grid-template-columns: 3.5rem minmax(0, 1fr); column-gap: .75rem; }
+  .cells.outcome { display: flex; flex-wrap: wrap; column-gap: .75rem; } .outcome .badge { margin-left: 0; }
+  .outcome .unseen { position: static; opacity: 1; } .outcome > :empty { display: none; }
 }
 @media (max-height: 30rem) { .clock { position: static; } }
 @media print, (scripting: none) {
@@ -197,7 +211,7 @@ const media = `
 @media print {
   .report + .report { break-before: page; }
   .verdict, .network, .chart { break-inside: avoid; }
-  .source pre { min-width: 0; white-space: pre-wrap; }
+  .source pre, .scroll > .frame { min-width: 0; white-space: pre-wrap; }
   .propagation td { min-width: 0; white-space: normal; }
 }
 `

@@ -36,6 +36,10 @@ thead th { color: var(--muted); font-size: .8125rem; font-weight: 600; }
 .card { min-width: 0; padding: 1rem clamp(.75rem, 2vw, 1.25rem); background: var(--surface);
   border: 1px solid var(--line); border-radius: .75rem; }
 .scroll { position: relative; overflow: auto; }
+/* A phone hides its scrollbars. A scroll timeline is active only if there's something to scroll. */
+.scroll::before { content: 'Scroll sideways for more ↔' / ''; display: block; position: sticky; left: 0; height: 0; overflow: hidden;
+  color: var(--muted); font-size: .8125rem; animation: reveal; animation-timeline: scroll(inline); }
+@keyframes reveal { from, to { height: 1.5rem; } }
 .muted { color: var(--muted); } .good { color: var(--good); } .bad { color: var(--bad); }
 .warn { color: var(--warn); } .accent { color: var(--accent); }
 .badge { display: inline-block; padding: .0625rem .5rem; border-radius: 1rem; background: var(--background);

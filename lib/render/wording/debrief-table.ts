@@ -32,7 +32,7 @@ export function renderDebriefTable({ table, plot }: DebriefFindings, style: Rend
 }
 
 /** Each limit falls between two cells, so a point is in the shaded area exactly if it's under both limits. */
-function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderOptions) {
+export function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderOptions) {
   const x = createScale(table, plot.x, plotColumns)
   const y = createScale(table, plot.y, plotRows)
   const shade = symbols.shades[1] as string

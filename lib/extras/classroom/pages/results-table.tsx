@@ -47,7 +47,7 @@ export function ResultsTable({ tasks, learners }: Results) {
                 <th key={task} scope="col">
                   <span className="label">
                     <span>
-                      <strong>{task}</strong> {title}
+                      <strong>{task}</strong> <span className="title">{title}</span>
                     </span>
                   </span>
                 </th>

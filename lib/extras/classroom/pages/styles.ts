@@ -55,6 +55,11 @@ button .label::after { content: '↕' / ''; }
 .ungraded { color: var(--warn); background: var(--warn-soft); font-weight: bold; }
 .missing { color: var(--muted); }
 
+@media screen and (max-width: 40rem) {
+  #results .title { position: absolute; width: 1px; height: 1px; overflow: hidden; opacity: 0; }
+  #results th + th .label { flex-direction: column; padding-inline: .125rem; }
+  .rotated .label > span { width: auto; height: auto; font-size: 1em; writing-mode: initial; rotate: none; }
+}
 /* Pinned task names would fill most of a phone in landscape. */
 @media (max-height: 32rem) {
   #results thead th { top: auto; }

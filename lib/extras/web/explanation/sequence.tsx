@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { formatExactTime } from '../../../common/format.ts'
 import { describeDelivery } from '../../../render/wording/arrow.ts'
 import { tabulateComparison } from '../../../render/wording/state-comparison.ts'
@@ -19,6 +19,11 @@ export function pickLifelines(picture: Picture): string[] {
 
 const toPercent = (columns: number, lifelines: string[]) =>
   `${((100 * Math.max(0, columns)) / (lifelines.length || 1)).toFixed(2)}%`
+
+/** The style that puts text at a lifeline, or between two. */
+function placeText(column: number, lifelines: string[]): CSSProperties {
+  return { '--x': toPercent(column, lifelines).replace('%', 'cqw') } as CSSProperties
+}
 
 function Lanes({ lifelines, children }: Lifelines & { children: ReactNode }) {
   return (
@@ -53,7 +58,7 @@ export function EventRow({
   const isDrawn =
     arrow && arrow.from !== arrow.to && [arrow.from, arrow.to].every((end) => lifelines.includes(end))
   const sentence = isDrawn ? arrow.remark : text
-  const startAt = (owner: string) => ({ marginLeft: toPercent(lifelines.indexOf(owner), lifelines) })
+  const startAt = (owner: string) => placeText(lifelines.indexOf(owner), lifelines)
   return (
     <div className="event">
       {/* biome-ignore lint/a11y/noLabelWithoutControl: the control is `children` */}
@@ -70,10 +75,7 @@ export function EventRow({
           )}
           {changes.map((change, index) => (
             <span key={index} className="change" style={startAt(change.node)}>
-              <span className={lifelines.includes(change.node) ? 'unseen' : undefined}>
-                {`${change.node}${change.isVariable ? ':' : ''} `}
-              </span>
-              {change.text}
+              {`${change.node}${change.isVariable ? ':' : ''} ${change.text}`}
             </span>
           ))}
         </Lanes>
@@ -88,17 +90,24 @@ function MessageArrow({ arrow, text, lifelines }: Lifelines & { arrow: Arrow; te
   const from = lifelines.indexOf(arrow.from)
   const to = lifelines.indexOf(arrow.to)
   return (
-    <span
-      role="img"
-      aria-label={text}
-      className={`arrow ${arrow.outcome} ${from < to ? 'right' : 'left'}`}
-      style={{
-        marginLeft: toPercent(Math.min(from, to), lifelines),
-        width: toPercent(Math.abs(to - from), lifelines),
-      }}
-    >
-      {[arrow.label, describeDelivery(arrow)].join(' ').trim()}
-    </span>
+    <>
+      <span
+        aria-hidden="true"
+        className={`message ${arrow.outcome}`}
+        style={placeText((from + to) / 2, lifelines)}
+      >
+        {[arrow.label, describeDelivery(arrow)].join(' ').trim()}
+      </span>
+      <span
+        role="img"
+        aria-label={text}
+        className={`arrow ${arrow.outcome} ${from < to ? 'right' : 'left'}`}
+        style={{
+          marginLeft: toPercent(Math.min(from, to), lifelines),
+          width: toPercent(Math.abs(to - from), lifelines),
+        }}
+      />
+    </>
   )
 }
 
