@@ -110,7 +110,9 @@ function Findings({ findings }: { findings: DebriefFindings }) {
           <tbody>
             {rows.map(([name, ...cells], row) => (
               <tr key={row}>
-                <th scope="row">{name}</th>
+                <th scope="row">
+                  <div>{name}</div>
+                </th>
                 {cells.map((cell, column) => (
                   <td key={column} className={align[column + 1]}>
                     {cell}

@@ -28,6 +28,7 @@ const cards = `
 .debrief { margin-bottom: .5rem; font-size: .875rem; overflow-wrap: normal; }
 .debrief :is(th, td) { padding-inline: clamp(.25rem, 1vw, .75rem); } .debrief thead { vertical-align: bottom; }
 .debrief tbody th { position: sticky; left: 0; background: var(--surface); font-weight: normal; }
+.debrief tbody th div { width: max-content; max-width: 40vw; }
 .debrief .right { text-align: right; } .debrief td.right { white-space: nowrap; }
 .checks { flex-grow: 4; }
 .checks ul { display: grid; grid-template-columns: max-content minmax(0, 1fr); }
@@ -44,7 +45,7 @@ const explanation = `
 .explanation > * { grid-column: 1; }
 .row { position: relative; display: grid; grid-template-columns: 4.5rem minmax(0, 1fr); column-gap: 1.25rem; padding-right: .5rem; }
 .row .time { padding-top: .4375rem; font-size: .8125rem; }
-.row input, .unseen { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; opacity: 0; }
+.row input, .unseen { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; opacity: 0; white-space: pre; }
 .event { --fill: var(--surface); border-radius: .5rem; background: var(--fill); } .event label { cursor: pointer; }
 .event:hover { --fill: var(--background); }
 .event:has(:checked) { --fill: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
@@ -53,8 +54,8 @@ const explanation = `
 .lanes > * { position: relative; }
 .lanes > .lifeline { position: absolute; inset-block: 0; border-left: 2px solid var(--strong-line); opacity: .5; }
 .sentence, .change, .message { padding: 0 .25rem; border-radius: .25rem; background: var(--fill); }
-/* Text starts at --x, or is centered on it. If its lane is too narrow, it moves left instead of breaking a word. */
-.sentence, .change { max-width: max(100cqw - var(--x, 0px) - .5rem, min(100cqw, 16rem));
+/* Text starts at --x, or is centered on it. The margin wraps it there, and it moves left if a word doesn't fit. */
+.sentence, .change { max-width: 100cqw; margin-right: min(var(--x, 0px) + .5rem, 100cqw - 9rem); overflow-wrap: break-word;
   translate: min(var(--x, 0px) + .5rem, 100cqw - 100%); }
 .message { translate: clamp(0px, var(--x) - 50%, 100cqw - 100%); font: .8125rem/1.5 var(--mono); text-align: center; }
 .message + .arrow { margin-top: -.25rem; padding: 0; } .message.dropped { color: var(--bad); }
@@ -116,7 +117,7 @@ html { scroll-padding-top: 9rem; }
   border-radius: .5rem; background: none; }
 .controls .play { width: 4.25rem; border: 0; background: var(--accent); color: var(--surface); font-weight: 600; }
 .now { min-width: 4.25rem; margin-left: .375rem; font-variant-numeric: tabular-nums; }
-.status { flex: 1; } .step { margin: .25rem 0 0; font-size: .875rem; }
+.status { flex: 1; } .step { margin: .25rem 0 0; font-size: .875rem; } .step b { margin-right: .375rem; }
 .status, .step { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .keys { color: var(--muted); font-size: .8125rem; }
 /* The slider and the plots share these margins, which lines their cursors up. */

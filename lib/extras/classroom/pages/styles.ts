@@ -57,7 +57,7 @@ button .label::after { content: '↕' / ''; }
 
 @media screen and (max-width: 40rem) {
   #results .title { position: absolute; width: 1px; height: 1px; overflow: hidden; opacity: 0; }
-  #results th + th .label { flex-direction: column; padding-inline: .125rem; }
+  #results th + th .label { flex-direction: column; padding-inline: .25rem; }
   .rotated .label > span { width: auto; height: auto; font-size: 1em; writing-mode: initial; rotate: none; }
 }
 /* Pinned task names would fill most of a phone in landscape. */
