@@ -63,3 +63,27 @@ export async function measurePhoneOverflow(page: Page): Promise<number> {
   await page.setViewportSize({ width, height: 700 })
   return (await page.evaluate<number>('document.documentElement.scrollWidth')) - width
 }
+
+/** The words in the matching elements that are split across lines, or that reach outside the window. */
+export function findBrokenWords(page: Page, selector: string): Promise<string[]> {
+  return page.evaluate(`[...document.querySelectorAll(${JSON.stringify(selector)})].flatMap((element) => {
+    const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
+    const broken = []
+    while (texts.nextNode())
+      for (const { 0: word, index } of texts.currentNode.data.matchAll(/\\w+/g)) {
+        const range = new Range()
+        range.setStart(texts.currentNode, index)
+        range.setEnd(texts.currentNode, index + word.length)
+        const [box, ...others] = range.getClientRects()
+        if (box && (others.length > 0 || box.left < 0 || box.right > innerWidth)) broken.push(word)
+      }
+    return broken
+  })`)
+}
+
+/** Whether the first matching scroller says that it scrolls sideways. */
+export function hasScrollHint(page: Page, selector: string): Promise<boolean> {
+  return page.evaluate(
+    `parseFloat(getComputedStyle(document.querySelector(${JSON.stringify(selector)}), '::before').height) > 0`,
+  )
+}

@@ -29,8 +29,8 @@ it.each([
     report: { ...violatedReport, checks },
     featuredRun: floodTrace(line(3), [broadcast(100, 'n1', 7)]),
   })
-  const [why = '', table = ''] = html.split('Propagation table</')
+  const [why = '', player = ''] = html.split('data-player')
   expect(why.match(/n1 went silent/g)).toHaveLength(1)
-  expect(table).toContain('<td>n1 went silent.</td>')
+  expect(player).toContain('<td>n1 went silent.</td>')
   expect(html).toContain('"now">9 s<')
 })

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import grader from '../../../exercises/1-naive-broadcast/5-partition-healing/grader/grader.ts'
 import storeGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader/grader.ts'
 import swimGrader from '../../../exercises/5-beyond-the-track/1-swim/grader/grader.ts'
+import { listTimeline } from '../../../lib/analysis/explain/timeline.ts'
 import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
 import { buildRunData } from '../../../lib/extras/web/data/run.ts'
 import { sampleAt, unpackFrame } from '../../../lib/extras/web/player/run-data.ts'
@@ -14,13 +15,23 @@ import { advanceWithTraffic, sendRequest } from '../../../lib/playground/play/re
 import { createPlaygroundPlan } from '../../../lib/playground/play/setup.ts'
 import { getFrameOptions } from '../../../lib/render/viewer/table-view.ts'
 import { createViewer } from '../../../lib/render/viewer/viewer-state.ts'
+import type { Explanation } from '../../../lib/report/explanation.ts'
+import type { Report } from '../../../lib/report/report.ts'
+import { Run } from '../../../lib/rules/checks/run.ts'
 import { advancePlan, applyAction } from '../../../lib/rules/scenarios/live-plan.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import solution from '../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import store from '../../../solutions/4-epidemic-crdts/3-lww-kv/solution.ts'
 import { createTempDir } from '../../cli/workbench.ts'
-import { passedReport } from '../../render/reports.ts'
-import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../../support/browser.ts'
+import { createCheck, passedReport, violatedReport } from '../../render/reports.ts'
+import {
+  findAxeViolations,
+  findBrokenWords,
+  hasBrowser,
+  hasScrollHint,
+  measurePhoneOverflow,
+  setUpBrowser,
+} from '../../support/browser.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { simulateProgram } from '../../support/run.ts'
 
@@ -54,6 +65,7 @@ it("a snapshot has the terminal's frame at every event, if there are few", () =>
   const viewer = createViewer(simulate(advanceWithTraffic(grader, buildHealingPlan(), 2000, 1)), undefined)
   const { table, omissions } = buildRunData({ viewer, steps: [], bundle: undefined })
   expect(omissions).toEqual([])
+  expect(table?.note).toBeUndefined()
   for (const { at } of viewer.network.trace.events) {
     const frame = buildTableFrame(viewer.network, at, { ...getFrameOptions(viewer), node: undefined })
     expect(table && unpackFrame(table, at)).toEqual(frame)
@@ -72,7 +84,7 @@ it('a busy run stays under 1 MB, and says what it left out', () => {
   const plan = advanceWithTraffic(grader, createPlaygroundPlan(grader, { nodes: 25, seed: 1 }), 10_000, 10)
   const html = renderPage(plan)
   expect(Buffer.byteLength(html)).toBeLessThan(1_000_000)
-  expect(html).toMatch(/class="omissions muted">[^<]*The table was sampled/)
+  expect(html).toMatch(/Propagation table<\/h3>(?:(?!<h3>).)*"aside">The table was sampled/)
   expect(html).toMatch(/\d+ more values/)
 })
 
@@ -83,6 +95,84 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     writeFileSync(file, renderPage(plan, main))
     return openFile(file)
   }
+
+  function openReport(report: Report, width: number) {
+    const html = renderReportPage('Run', [renderReportSection({ report })])
+    return openFile(join(createTempDir({ 'run.html': html }), 'run.html'), {
+      viewport: { width, height: 800 },
+    })
+  }
+
+  it('a busy run animates no messages, says so beside the network, and marks the gaps in its events', async () => {
+    const plan = advanceWithTraffic(grader, createPlaygroundPlan(grader, { nodes: 25, seed: 1 }), 6000, 10)
+    const { page } = await open(plan)
+    expect(await page.locator('.network').textContent()).toContain("Messages aren't animated")
+    for (const position of ['0.1', '0.5', '0.9']) {
+      await page.getByRole('slider').fill(position)
+      expect(await page.locator('.packet').count()).toBe(0)
+    }
+    const lines = await page.locator('.events li > :last-child').allTextContents()
+    const counts = lines.map((line) =>
+      Number(/^([\d,]+) events? left out/.exec(line)?.[1]?.replace(',', '') ?? 1),
+    )
+    expect(Math.max(...counts)).toBeGreaterThan(1)
+    expect(counts.reduce((sum, count) => sum + count)).toBe(listTimeline(new Run(simulate(plan))).length)
+  })
+
+  it("on a phone, a debrief's rows stay on one line, under their headings", async () => {
+    const headings = ['design', 'loss', 'reached', 'last arrival', 'messages until then', 'afterward']
+    const table = {
+      columns: headings.map((heading) => ({ heading })),
+      rows: [['our 1.2 tree', '20%', '50%', 'incomplete', 13, 1405]],
+    }
+    const findings = { kind: 'measured', summary: '', limitation: '', table }
+    const { page } = await openReport({ ...passedReport, debrief: { findings } } as Report, 390)
+    const measure = async (selector: string) =>
+      Promise.all((await page.locator(selector).all()).map((cell) => cell.boundingBox()))
+    const [head, row] = await Promise.all([measure('.debrief thead th'), measure('.debrief tbody tr > *')])
+    expect(row).toHaveLength(6)
+    expect(row.map((box) => box?.x)).toEqual(head.map((box) => box?.x))
+    expect(row[0]?.height).toBeLessThan(40)
+    await expect.poll(() => hasScrollHint(page, '.scroll:has(.debrief)')).toBe(true)
+    expect(await findAxeViolations(page)).toEqual([])
+    expect(await measurePhoneOverflow(page)).toBe(0)
+  })
+
+  it.each([390, 1280])("at %i px, a diagram's words stay whole", async (width) => {
+    const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6']
+    const events = nodes.map((node, index) => ({
+      at: index,
+      node,
+      kind: 'note',
+      text: '',
+      changes: [{ node, text: 'unacknowledged_messages = 1', isVariable: true }],
+      arrow: {
+        from: node,
+        to: index === 0 ? 'n2' : `n${index}`,
+        label: 'anti_entropy_digest_ok',
+        outcome: 'delivered',
+        remark: 'It returned the digest "4f53cda18c2baa0c".',
+      },
+    }))
+    const states = nodes.map((node) => ({ node, text: 'suspects n1', isWrong: true }))
+    const picture = { kind: 'sequence', nodes, outcome: { at: 9, states } }
+    const explanation = { title: '', headline: '', opensOn: 0, events, picture } as Explanation
+    const { page } = await openReport({ ...violatedReport, explanation }, width)
+    expect(await page.locator('.arrow').count()).toBe(6)
+    expect(await findBrokenWords(page, '.explanation')).toEqual([])
+  })
+
+  it("no badge overlaps its check's name, whatever its length", async () => {
+    const checks = [createCheck('a', 'First', { status: 'skipped' }), createCheck('b', 'Second')]
+    const { page } = await openReport({ ...passedReport, checks }, 1280)
+    await page.evaluate("document.querySelector('.checks .badge').append(', and then a much longer label')")
+    const badge = await page.locator('.checks .badge').first().boundingBox()
+    const [first, second] = await Promise.all(
+      ['First', 'Second'].map((name) => page.getByText(name, { exact: true }).boundingBox()),
+    )
+    expect(first?.x).toBeGreaterThan((badge?.x ?? NaN) + (badge?.width ?? NaN))
+    expect(second?.x).toBe(first?.x)
+  })
 
   it("shows a store's keys, and explains only the symbols in use", async () => {
     const write = (plan: Plan, node: string, value: string) =>

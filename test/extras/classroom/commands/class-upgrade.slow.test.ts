@@ -20,6 +20,7 @@ describe.skipIf(!hasBrowser)('a section that 1.0.0 saved', () => {
     }
     await expect.poll(seekToEnd).not.toBe('0 ms')
     expect(await section.locator('.propagation').count()).toBe(1)
+    expect(await page.locator('nav li').count()).toBe(await page.locator('section').count())
     expect(problems).toEqual([])
   })
 })

@@ -11,6 +11,7 @@ import { passedReport, violatedReport } from '../../../render/reports.ts'
 import {
   findAxeViolations,
   hasBrowser,
+  hasScrollHint,
   measurePhoneOverflow,
   setUpBrowser,
 } from '../../../support/browser.ts'
@@ -133,12 +134,22 @@ describe.skipIf(!hasBrowser)('the class page', () => {
     expect(problems).toEqual([])
   })
 
+  it('shows two tasks on a phone without scrolling', async () => {
+    const results = { ...smallClass, 'Maria de los Angeles Fernandez': [starred, failed] }
+    const { page } = await open(writePage(results), { viewport: { width: 390, height: 800 } })
+    const overflow = "((box) => box.scrollWidth - box.clientWidth)(document.querySelector('.scroll'))"
+    expect(await page.evaluate(overflow)).toBe(0)
+    expect(await hasScrollHint(page, '.scroll')).toBe(false)
+    expect(await page.getByRole('columnheader', { name: '1.2 Title 2' }).count()).toBe(1)
+  })
+
   it('fits 200 learners and 19 tasks on a phone, a laptop and paper', async () => {
     const outcomes = Array.from({ length: 19 }, (_, task) => (task % 3 === 0 ? failed : starred))
     const learners = Array.from({ length: 200 }, (_, index) => [`${'long'.repeat(20)}${index}`, outcomes])
     const { page } = await open(writePage(Object.fromEntries(learners)))
     expect(await page.locator('#mistakes a').count()).toBe(7 * 200)
     expect(await measurePhoneOverflow(page)).toBe(0)
+    await expect.poll(() => hasScrollHint(page, '.scroll')).toBe(true)
     await page.setViewportSize({ width: 1280, height: 900 })
     const overflow = "((box) => box.scrollWidth - box.clientWidth)(document.querySelector('.scroll'))"
     expect(await page.evaluate(overflow)).toBe(0)

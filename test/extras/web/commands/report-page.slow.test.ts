@@ -13,6 +13,7 @@ import {
   setUpBrowser,
 } from '../../../support/browser.ts'
 import { isWindows } from '../../../support/platform.ts'
+import { readProgram } from '../../../support/program-files.ts'
 
 const attack = '</script><!--<script>alert(1)</script><img src=//a.test onerror=alert(2)>'
 
@@ -39,6 +40,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   const cwd = createTempDir({
     'mine.ts': noRetries,
     [hostileName]: hostile,
+    'stale.ts': readProgram('2.4-stale-cache.ts'),
+    'in/ada/0.1.ts': `// ${attack}\nconst = 1\n`,
     'in/ada/1.1.js': hostile,
     'in/ada/1.2.ts': noRetries,
     'in/ada/1.5.ts': noRetries,
@@ -74,6 +77,42 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const line = (await page.locator('.source [aria-current]').textContent())?.trim() ?? 'no line'
     expect(await readExcerpt(page)).toEqual([expect.stringContaining(line)])
     expect(await page.locator('.network .packet.bad').count()).toBe(1)
+  })
+
+  it('the player and the explanation stay on the same event, and the buttons stay in place', async () => {
+    await runWorkbench('report 2.4-same-size-s1001-min --file stale.ts --out stale.html', { cwd })
+    const { page, problems } = await open(join(cwd, 'stale.html'), { viewport: { width: 390, height: 800 } })
+    const expectEvent = async (seconds: number, text: string) => {
+      const selected = page.locator('.event:has(:checked)')
+      await expect.poll(() => page.locator('.step').textContent()).toContain(text)
+      expect(await selected.textContent()).toContain(text)
+      const times = [await readClock(page), await selected.locator('.time').textContent()]
+      expect(times.map((time) => Number.parseFloat(time ?? ''))).toEqual([seconds, seconds])
+    }
+    await expectEvent(7.1, 'n2 had [1111]')
+    const back = page.getByRole('button', { name: 'Previous step' })
+    await back.scrollIntoViewIfNeeded()
+    const { x = 0, y = 0 } = (await back.boundingBox()) ?? {}
+    await page.mouse.click(x + 18, y + 18)
+    await expectEvent(7.1, 'sent digest to n2')
+    await page.mouse.click(x + 18, y + 18)
+    await expectEvent(1.9, 'n1 had [1111]')
+    expect(await readExcerpt(page)).toEqual([expect.stringContaining('n1 handles digest')])
+    expect(Math.abs(((await back.boundingBox())?.y ?? 0) - y)).toBeLessThan(2)
+
+    await page.getByRole('slider').press('End')
+    await expect.poll(() => page.locator('.event:has(:checked)').textContent()).toContain('n2 had [1111]')
+    await page.getByRole('radio', { checked: true }).press('ArrowUp')
+    await expectEvent(7.1, 'sent digest to n2')
+    expect(problems).toEqual([])
+  })
+
+  it("opens on the explanation's event, and steps on to the end of the failure", async () => {
+    const { page } = await open(failure)
+    await expect.poll(() => page.locator('.network .packet.bad').count()).toBe(1)
+    expect(await page.locator('.event:has(:checked) .arrow.dropped').count()).toBe(1)
+    for (let press = 0; press < 3; press++) await page.getByRole('button', { name: 'Next step' }).click()
+    expect(await readCells(page)).toEqual(['1111', '✗'])
   })
 
   it('the keyboard steps and plays', async () => {
@@ -149,17 +188,25 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(problems).toEqual([])
   })
 
-  it("a learner's page has one script, and a clock for each task", async () => {
+  it("a learner's page has a summary, a build error's code, one script, and a clock for each task", async () => {
     await runWorkbench('class in --seed 1 --report out', { cwd })
     const { page, problems } = await open(join(cwd, 'out', 'ada.html'))
     expect(await page.locator('script:not([type])').count()).toBe(1)
+    const summary = page.getByRole('navigation', { name: 'Summary' })
+    expect(await summary.locator('h2').textContent()).toBe('Passed 0 of 4')
+    expect(await summary.locator('li').first().textContent()).toMatch(/^✗ does not build0\.1 /)
+    expect(await summary.locator('li').last().textContent()).toContain('Converges within 5 s of healing')
+    const code = page.locator('[id="0.1"] pre:visible')
+    expect(await code.textContent()).toContain(`${attack}\n> 2 | const = 1`)
+    await summary.getByRole('link').last().click()
+    expect(await page.locator(':target').getAttribute('id')).toBe('1.5')
     const readClocks = () => page.locator('.now').allTextContents()
     const clocks = await readClocks()
     expect(clocks.length).toBeGreaterThan(1)
     await page.getByRole('slider').last().press('Home')
     await expect.poll(async () => (await readClocks()).at(-1)).not.toBe(clocks.at(-1))
     expect((await readClocks())[0]).toBe(clocks[0])
-    expect(await page.locator('[id="1.5"] .event :checked').count()).toBe(1)
+    expect(await page.locator('[id="1.2"] .event :checked').count()).toBe(1)
     expect(problems).toEqual([])
   })
 })
