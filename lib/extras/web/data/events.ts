@@ -12,6 +12,8 @@ import { clip } from './sampling.ts'
 
 const maxEvents = 500
 const maxLogs = 100
+/** A page can be shared, and the folders in a Go stack trace name the learner's home. */
+const goFrameFolder = /(?<=^\t).*\/(?=[^/]+\.(go|s):\d+)/gm
 
 /**
  * The run's timeline and logs, up to `until`. If there are too many, keeps those nearest to the `anchors` times, with a
@@ -38,7 +40,7 @@ export function pickPageEvents(
       id,
       at,
       kind: 'note',
-      text: abbreviateLine(`${node} logged: ${sanitizeLog(text)}`, 160),
+      text: abbreviateLine(`${node} logged: ${sanitizeLog(text.replace(goFrameFolder, ''))}`, 160),
     })),
   ]
   return { events: events.sort((a, b) => a.id - b.id), hasFlights }
