@@ -1,23 +1,17 @@
 import { EventEmitter, on, once } from 'node:events'
 import type { Debugger, Runtime } from 'node:inspector'
-import { createRequire, SourceMap } from 'node:module'
+import { SourceMap } from 'node:module'
 import { fileURLToPath } from 'node:url'
-
-type Socket = EventEmitter & { send(text: string): void; close(): void }
-const require = createRequire(import.meta.url)
-const WebSocket: new (url: string) => Socket = require('ws')
 
 /** Attaches over the DevTools protocol as an editor does, and addresses code by its original file and line. */
 export async function attachDebugger(url: string) {
   const socket = new WebSocket(url)
   const events = new EventEmitter()
-  socket.on('message', (data) => {
-    const { id, method, params, ...response } = JSON.parse(String(data))
+  socket.addEventListener('message', ({ data }) => {
+    const { id, method, params, ...response } = JSON.parse(data)
     events.emit(method ?? `response ${id}`, params ?? response)
   })
-  socket.on('close', () => events.emit('Debugger.paused', undefined))
-  // The process may be killed while we're attached.
-  socket.on('error', () => {})
+  socket.addEventListener('close', () => events.emit('Debugger.paused', undefined))
   let lastId = 0
   async function post(method: string, params = {}) {
     socket.send(JSON.stringify({ id: ++lastId, method, params }))
