@@ -1,6 +1,6 @@
 // @ts-check
 import { execFile } from 'node:child_process'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtempDisposable, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
@@ -54,11 +54,7 @@ const options = [
 
 /** @param {string} file */
 async function emitDeclarations(file) {
-  const outDir = await mkdtemp(path.join(tmpdir(), 'gossip-workbench-types-'))
-  try {
-    await promisify(execFile)(process.execPath, [tsc, ...options, '--outDir', outDir, file], { cwd: root })
-    return await readFile(path.join(outDir, path.basename(file).replace(/\.ts$/, '.d.ts')), 'utf8')
-  } finally {
-    await rm(outDir, { recursive: true, force: true })
-  }
+  await using temp = await mkdtempDisposable(path.join(tmpdir(), 'gossip-workbench-types-'))
+  await promisify(execFile)(process.execPath, [tsc, ...options, '--outDir', temp.path, file], { cwd: root })
+  return await readFile(path.join(temp.path, path.basename(file).replace(/\.ts$/, '.d.ts')), 'utf8')
 }

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 
 const files = {
@@ -17,11 +17,10 @@ const files = {
 }
 
 it('lint rejects exactly the switches that omit a member of an imported union', () => {
-  const cwd = mkdtempSync(path.join(tmpdir(), 'switches-'))
-  onTestFinished(() => rmSync(cwd, { recursive: true }))
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(cwd, name), text)
+  using temp = mkdtempDisposableSync(path.join(tmpdir(), 'switches-'))
+  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(temp.path, name), text)
   const script = path.join(findPackageRoot(), 'bin/lint-switches.mjs')
-  const { status, stderr } = spawnSync(process.execPath, [script], { cwd, encoding: 'utf8' })
+  const { status, stderr } = spawnSync(process.execPath, [script], { cwd: temp.path, encoding: 'utf8' })
   expect(stderr.match(/use\.ts:\d+/g)).toEqual(['use.ts:3', 'use.ts:4'])
   expect(status).toBe(1)
 })

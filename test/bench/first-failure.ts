@@ -1,5 +1,5 @@
 // Wall-clock times until a failure is on the screen, here and in another built checkout. Use a quiet machine.
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdtempDisposableSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { loadTrack } from '../../lib/course/track/load.ts'
@@ -35,8 +35,8 @@ export async function benchFirstFailure(root: string, baselineRoot: string): Pro
 /** Times a 2.5 that is only too slow, until its latency is shown. */
 export async function benchTuning(root: string, baselineRoot: string): Promise<void> {
   const task = loadTrack(root).tasks.find(({ number }) => number === '2.5') as Task
-  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const file = path.join(folder, 'too-slow.ts')
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'bench-'))
+  const file = path.join(folder.path, 'too-slow.ts')
   copyFileSync(locateProgram('2.5-too-slow'), file)
   const cases: Record<string, (checkout: string) => Promise<number>> = {
     'a first save in the UI': (checkout) => timeSave(checkout, task, file),
@@ -44,11 +44,7 @@ export async function benchTuning(root: string, baselineRoot: string): Promise<v
     'grade in a pipe': (checkout) => timeGrade(checkout, task, file, latencyText, '2>&1 | cat'),
   }
   print('2.5-too-slow shows its latency', 'baseline → here')
-  try {
-    for (const [name, time] of Object.entries(cases)) printPair(name, await compare(root, baselineRoot, time))
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  for (const [name, time] of Object.entries(cases)) printPair(name, await compare(root, baselineRoot, time))
 }
 
 async function timeGrade(

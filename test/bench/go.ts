@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -41,22 +41,19 @@ export async function benchGo(root: string): Promise<void> {
 }
 
 async function timeGrade(root: string, task: Task, { verdict, source }: Program): Promise<Timing> {
-  const cwd = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  try {
-    for (const name of ['go.mod', 'go.sum']) writeFileSync(path.join(cwd, name), readProgram(`heavy/${name}`))
-    writeFileSync(path.join(cwd, 'main.go'), source)
-    await fillBuildCache(path.join(cwd, 'main.go'))
-    const args = [path.join(root, 'dist/workbench.js'), 'grade', task.number, '--file', 'main.go']
-    const terminal = startInTerminal(process.execPath, args, { columns: 120, rows: 40 }, {}, cwd)
-    return await timeGrading(
-      terminal,
-      verdict,
-      () => /Verdict: ([\w ]+)\./.exec(terminal.output())?.[1],
-      () => terminal.exited,
-    )
-  } finally {
-    rmSync(cwd, { recursive: true })
-  }
+  using temp = mkdtempDisposableSync(path.join(tmpdir(), 'bench-'))
+  for (const name of ['go.mod', 'go.sum'])
+    writeFileSync(path.join(temp.path, name), readProgram(`heavy/${name}`))
+  writeFileSync(path.join(temp.path, 'main.go'), source)
+  await fillBuildCache(path.join(temp.path, 'main.go'))
+  const args = [path.join(root, 'dist/workbench.js'), 'grade', task.number, '--file', 'main.go']
+  const terminal = startInTerminal(process.execPath, args, { columns: 120, rows: 40 }, {}, temp.path)
+  return await timeGrading(
+    terminal,
+    verdict,
+    () => /Verdict: ([\w ]+)\./.exec(terminal.output())?.[1],
+    () => terminal.exited,
+  )
 }
 
 async function timeSave(root: string, task: Task, { verdict, source }: Program): Promise<Timing> {

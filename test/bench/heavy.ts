@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -106,6 +106,6 @@ async function meterGrading(root: string, cwd: string, task: string, file: strin
 }
 
 async function inTempFolder(use: (folder: string) => Promise<void>): Promise<void> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  await use(folder).finally(() => rmSync(folder, { recursive: true }))
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'bench-'))
+  await use(folder.path)
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -35,24 +35,20 @@ const program = `export default function (node) {
 
 /** Prints the CPU time and peak memory of a script that spreads one rumor for 4 s through the testing API. */
 export async function benchNodes(root: string): Promise<void> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const file = path.join(folder, 'rumor.js')
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'bench-'))
+  const file = path.join(folder.path, 'rumor.js')
   writeFileSync(file, program)
-  try {
-    for (const { nodes, topology, target } of clusters) {
-      const script = buildScript(root, { file, nodes, topology, latencyMs: 5 })
-      const result = await meter(process.execPath, ['--input-type=module', '--eval', script])
-      const name = `${formatNumber(nodes)} nodes, ${topology}`
-      if (result.status !== 0 || Number(result.stdout) < 0.9 * nodes)
-        throw new Error(`The rumor didn't spread on ${name}.`)
-      const [seconds, mb] = [result.cpuMs / 1000, result.peakBytes / 2 ** 20]
-      const cpuVerdict = target && formatTarget(seconds <= target.seconds, `${target.seconds} s`)
-      const memoryVerdict = target && formatTarget(mb <= target.mb, `${target.mb} MB`)
-      print(`${name}: CPU`, `${seconds.toFixed(1)} s`, cpuVerdict)
-      print(`${name}: peak RSS`, `${mb.toFixed(0)} MB`, memoryVerdict)
-    }
-  } finally {
-    rmSync(folder, { recursive: true })
+  for (const { nodes, topology, target } of clusters) {
+    const script = buildScript(root, { file, nodes, topology, latencyMs: 5 })
+    const result = await meter(process.execPath, ['--input-type=module', '--eval', script])
+    const name = `${formatNumber(nodes)} nodes, ${topology}`
+    if (result.status !== 0 || Number(result.stdout) < 0.9 * nodes)
+      throw new Error(`The rumor didn't spread on ${name}.`)
+    const [seconds, mb] = [result.cpuMs / 1000, result.peakBytes / 2 ** 20]
+    const cpuVerdict = target && formatTarget(seconds <= target.seconds, `${target.seconds} s`)
+    const memoryVerdict = target && formatTarget(mb <= target.mb, `${target.mb} MB`)
+    print(`${name}: CPU`, `${seconds.toFixed(1)} s`, cpuVerdict)
+    print(`${name}: peak RSS`, `${mb.toFixed(0)} MB`, memoryVerdict)
   }
 }
 

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempDisposableSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
@@ -14,19 +14,18 @@ const startsPerTask = 7
  * busy machine slows both alike.
  */
 export async function benchTable(root: string, otherRoot: string | undefined): Promise<void> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'bench-'))
   for (const task of ['1.1', '2.5', '4.3', '5.1']) {
     const times: number[] = []
     const otherTimes: number[] = []
     while (times.length < startsPerTask) {
-      times.push(await timeFirstFrame(root, [task], folder))
-      if (otherRoot) otherTimes.push(await timeFirstFrame(otherRoot, [task], folder))
+      times.push(await timeFirstFrame(root, [task], folder.path))
+      if (otherRoot) otherTimes.push(await timeFirstFrame(otherRoot, [task], folder.path))
     }
     const ms = median(times)
     const targetMs = otherRoot ? median(otherTimes) : 1200
     print(`table ${task}, first frame`, formatMs(ms), formatTarget(ms <= targetMs, formatMs(targetMs)))
   }
-  rmSync(folder, { recursive: true })
 
   const exampleMs = await timePipedTable(root, ['1.1', '--reference'])
   const gossipMs = await timePipedTable(root, ['--nodes', '1000', '--fanout', '3'])

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { ExampleProgram } from '../../lib/authoring/audit/verify-programs.ts'
@@ -42,16 +42,12 @@ async function findWitnessProblem(
       return `The solution doesn't contain "${from}". Update the witness in ${witnessesFile}.`
     source = source.replaceAll(from, to)
   }
-  const folder = mkdtempSync(path.join(tmpdir(), 'witness-'))
-  try {
-    const file = path.join(folder, 'witness.ts')
-    writeFileSync(file, source)
-    const runs = [{ scenario, plan: buildSeededPlan(scenario, 1001) }]
-    const { report } = await gradeRuns({ task, grader, file, seed: 1, sandbox, now: () => 0 }, runs)
-    if (report.fatalError) return `${report.fatalError} Update the witness in ${witnessesFile}.`
-    if (failedChecks(report).some(({ id }) => id === check)) return ''
-    return `Its witness doesn't fail it in "${name}". Fix its rule if it always holds, or update the witness in ${witnessesFile}.`
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'witness-'))
+  const file = path.join(folder.path, 'witness.ts')
+  writeFileSync(file, source)
+  const runs = [{ scenario, plan: buildSeededPlan(scenario, 1001) }]
+  const { report } = await gradeRuns({ task, grader, file, seed: 1, sandbox, now: () => 0 }, runs)
+  if (report.fatalError) return `${report.fatalError} Update the witness in ${witnessesFile}.`
+  if (failedChecks(report).some(({ id }) => id === check)) return ''
+  return `Its witness doesn't fail it in "${name}". Fix its rule if it always holds, or update the witness in ${witnessesFile}.`
 }

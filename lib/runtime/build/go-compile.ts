@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { copyFile, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, mkdtempDisposable, readFile, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import type { GoBundle } from '../program/bundle.ts'
@@ -55,14 +55,12 @@ export async function compileWasm(
 
   // Each build has its own output, because a canceled one may finish last. Go skips linking if that file is up to date.
   await mkdir(path.dirname(output), { recursive: true })
-  const scratch = await mkdtemp(`${output}-`)
-  const built = path.join(scratch, 'main.wasm')
-  const build = async (overlay: Overlay) =>
-    go(
-      ['build', '-o', built, skipVcs, ...flags, '-overlay', await writeOverlay(scratch, overlay), ...targets],
-      cwd,
-      env,
-    )
+  await using scratch = await mkdtempDisposable(`${output}-`)
+  const built = path.join(scratch.path, 'main.wasm')
+  const build = async (overlay: Overlay) => {
+    const overlayFile = await writeOverlay(scratch.path, overlay)
+    return go(['build', '-o', built, skipVcs, ...flags, '-overlay', overlayFile, ...targets], cwd, env)
+  }
   const buildWith = (standard: Overlay) =>
     build(new Map([...standard, ...marked.overlay])).then(
       () => marked.sources,
@@ -71,18 +69,14 @@ export async function compileWasm(
         return marked.sources.map((source) => ({ ...source, syntax: undefined }))
       },
     )
-  try {
-    if (existsSync(output)) await copyFile(output, built)
-    const sources = await buildWith(patches).catch((error) => {
-      if (patches.size === 0 || hasErrorOutsideStandardLibrary(error.stderr ?? '', packages)) throw error
-      return buildWith(new Map())
-    })
-    const code = await readFile(built, 'base64')
-    await rename(built, output)
-    return { code, glue, sources, sourceHash }
-  } finally {
-    await rm(scratch, { recursive: true, force: true })
-  }
+  if (existsSync(output)) await copyFile(output, built)
+  const sources = await buildWith(patches).catch((error) => {
+    if (patches.size === 0 || hasErrorOutsideStandardLibrary(error.stderr ?? '', packages)) throw error
+    return buildWith(new Map())
+  })
+  const code = await readFile(built, 'base64')
+  await rename(built, output)
+  return { code, glue, sources, sourceHash }
 }
 
 /** Go's own interface between WebAssembly and JavaScript must come from the version that builds the program. */

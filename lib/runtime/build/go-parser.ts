@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { hash } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtempDisposable, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import type { GoSyntax } from '../program/go-syntax.ts'
@@ -29,15 +29,11 @@ async function buildParser({ cwd, settings, env }: ParserOptions): Promise<strin
   const parser = path.join(GOCACHE, 'gossip-workbench', `parser-${version}.exe`)
   if (existsSync(parser)) return parser
   await mkdir(path.dirname(parser), { recursive: true })
-  const scratch = await mkdtemp(`${parser}-`)
-  try {
-    const source = path.join(scratch, 'main.go')
-    const built = path.join(scratch, 'parser.exe')
-    await writeFile(source, goParserSource)
-    await go(['build', skipVcs, '-o', built, source], cwd, { ...env, GOOS: GOHOSTOS, GOARCH: GOHOSTARCH })
-    await rename(built, parser)
-    return parser
-  } finally {
-    await rm(scratch, { recursive: true, force: true })
-  }
+  await using scratch = await mkdtempDisposable(`${parser}-`)
+  const source = path.join(scratch.path, 'main.go')
+  const built = path.join(scratch.path, 'parser.exe')
+  await writeFile(source, goParserSource)
+  await go(['build', skipVcs, '-o', built, source], cwd, { ...env, GOOS: GOHOSTOS, GOARCH: GOHOSTARCH })
+  await rename(built, parser)
+  return parser
 }

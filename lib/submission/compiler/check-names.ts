@@ -18,7 +18,7 @@ export async function checkNames(
   // The compiler rejects an extension that isn't lowercase.
   if (!/\.[cm]?[jt]s$/.test(file)) return undefined
   const timeout = new AbortController()
-  const timer = setTimeout(() => timeout.abort(), timeoutMs)
+  using _timer = setTimeout(() => timeout.abort(), timeoutMs)
   try {
     const errors = await runCompiler([file], AbortSignal.any([signal, timeout.signal]))
     if (errors.length === 0) return undefined
@@ -30,7 +30,5 @@ export async function checkNames(
   } catch {
     // The report stands without these findings.
     return undefined
-  } finally {
-    clearTimeout(timer)
   }
 }

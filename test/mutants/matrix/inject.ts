@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
@@ -27,21 +27,17 @@ export function editSolution(task: Task, { name, edits, createHooks }: Defect): 
 /** Builds the task's solution with the defect in it. */
 export async function injectDefect(task: Task, defect: Defect): Promise<Bundle> {
   const locate = (file: string) => JSON.stringify(path.join(findPackageRoot(), 'test/mutants/defects', file))
-  const folder = mkdtempSync(path.join(tmpdir(), 'defect-'))
-  try {
-    writeFileSync(path.join(folder, 'solution.ts'), editSolution(task, defect))
-    writeFileSync(
-      path.join(folder, 'program.ts'),
-      `import { defects } from ${locate('index.ts')}
-      import { wrapNode } from ${locate('wrap.ts')}
-      import solution from './solution.ts'
-      const defect = defects.find(({ name }) => name === '${defect.name}')
-      export default (node) => solution(wrapNode(node, defect?.createHooks?.(node)))`,
-    )
-    const bundled = await bundleProgram(path.join(folder, 'program.ts'))
-    if (bundled.kind !== 'built') throw new Error(bundled.error.message)
-    return bundled.bundle
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'defect-'))
+  writeFileSync(path.join(folder.path, 'solution.ts'), editSolution(task, defect))
+  writeFileSync(
+    path.join(folder.path, 'program.ts'),
+    `import { defects } from ${locate('index.ts')}
+    import { wrapNode } from ${locate('wrap.ts')}
+    import solution from './solution.ts'
+    const defect = defects.find(({ name }) => name === '${defect.name}')
+    export default (node) => solution(wrapNode(node, defect?.createHooks?.(node)))`,
+  )
+  const bundled = await bundleProgram(path.join(folder.path, 'program.ts'))
+  if (bundled.kind !== 'built') throw new Error(bundled.error.message)
+  return bundled.bundle
 }

@@ -45,17 +45,13 @@ export function checkFileSize(file: string, maxMb: number, advice: string): void
 /** Returns a folder's names in byte order, or undefined as soon as there are more than `maxCount`. Throws if it's unreadable. */
 export function listBounded(folder: PathLike, maxCount: number): Buffer[] | undefined {
   // Node.js supports this encoding here, but its type declarations don't.
-  const directory = opendirSync(folder, { encoding: 'buffer' as BufferEncoding })
-  try {
-    const names: Buffer[] = []
-    for (let entry = directory.readSync(); entry !== null; entry = directory.readSync()) {
-      if (names.length >= maxCount) return undefined
-      names.push(Buffer.from(entry.name))
-    }
-    return names.sort(Buffer.compare)
-  } finally {
-    directory.closeSync()
+  using directory = opendirSync(folder, { encoding: 'buffer' as BufferEncoding })
+  const names: Buffer[] = []
+  for (let entry = directory.readSync(); entry !== null; entry = directory.readSync()) {
+    if (names.length >= maxCount) return undefined
+    names.push(Buffer.from(entry.name))
   }
+  return names.sort(Buffer.compare)
 }
 
 function hidePath<Result>(access: () => Result): Result {

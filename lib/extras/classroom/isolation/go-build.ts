@@ -1,5 +1,6 @@
 import {
   cpSync,
+  mkdtempDisposableSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -53,17 +54,15 @@ export async function buildSubmittedGo(
   root: string,
   onRead: (file: string) => void,
 ): Promise<GoBuildResult> {
-  const scratch = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'workbench-go-')))
+  using scratch = mkdtempDisposableSync(path.join(tmpdir(), 'workbench-go-'))
   try {
-    return await buildIn(scratch, file, root, onRead)
+    return await buildIn(realpathSync.native(scratch.path), file, root, onRead)
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error
     return {
       kind: 'build-error',
       error: { message: `${path.basename(file)} does not build: ${error.message}.` },
     }
-  } finally {
-    rmSync(scratch, { recursive: true, force: true })
   }
 }
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempDisposableSync, readFileSync, statfsSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -28,18 +28,14 @@ async function benchMerge(root: string, classSize: number): Promise<void> {
   const neededBytes = classSize * diskBytesPerLearner
   assert(bavail * bsize > neededBytes, `This benchmark needs ${formatBytes(neededBytes)} in ${tmpdir()}.`)
   const workbench = join(root, 'dist/workbench.js')
-  const folder = mkdtempSync(join(tmpdir(), 'workbench-merge-'))
-  try {
-    const shards = writeShards(gradeSamples(workbench, folder), folder, classSize)
-    measureMerge(workbench, folder, shards)
-    const report = join(folder, 'report')
-    for (const name of ['index.html', 'gradebook.csv', 'grades.csv', 'junit.xml'])
-      print(name, formatBytes(statSync(join(report, name)).size))
-    assert.equal(readFileSync(join(report, 'gradebook.csv'), 'utf8').trim().split('\n').length, classSize + 1)
-    await openOverview(report)
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'workbench-merge-'))
+  const shards = writeShards(gradeSamples(workbench, folder.path), folder.path, classSize)
+  measureMerge(workbench, folder.path, shards)
+  const report = join(folder.path, 'report')
+  for (const name of ['index.html', 'gradebook.csv', 'grades.csv', 'junit.xml'])
+    print(name, formatBytes(statSync(join(report, name)).size))
+  assert.equal(readFileSync(join(report, 'gradebook.csv'), 'utf8').trim().split('\n').length, classSize + 1)
+  await openOverview(report)
 }
 
 /** Grades the solution and one mistake of each required task. */
