@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { ignoreUserError } from '../../common/user-error.ts'
@@ -64,7 +64,7 @@ export function getRunKey(
 ): string {
   const language = workspace && findTaskFileLanguage(workspace, task, file)
   if (language === 'ts') return id
-  return `${id}.${language ?? createHash('sha256').update(resolveLinks(file)).digest('hex').slice(0, 8)}`
+  return `${id}.${language ?? hash('sha256', resolveLinks(file)).slice(0, 8)}`
 }
 
 export function listRunIds(workspace: Workspace): string[] {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 
 type Fields = { run?: { build?: { code: string } } }
 
@@ -10,7 +10,7 @@ const nodeJsHeader = '// Node.js\n'
 
 /** Detects edits, because a schema can't tell whether an edited plan is still one that the task's checks can evaluate. */
 export function computeChecksum(fields: object): string {
-  return createHash('sha256').update(JSON.stringify(fields)).digest('hex')
+  return hash('sha256', JSON.stringify(fields))
 }
 
 /**
@@ -21,8 +21,7 @@ export function upgradeRun({ checksum, ...saved }: Record<string, unknown>): obj
   const { format, ...fields } = saved
   if (format === 1) return checksum === computeChecksum(saved) ? addKind(fields) : undefined
   const json = JSON.stringify(saved).slice(1)
-  const hash = (release: string) => createHash('sha256').update(release).update(json).digest('hex')
-  if (!releasesWithoutFormat.some((release) => hash(release) === checksum)) return undefined
+  if (!releasesWithoutFormat.some((release) => hash('sha256', release + json) === checksum)) return undefined
   // 3.2.3 confirmed a failure with more reads. In a string, such as a program's code, these quotes would be escaped.
   return addKind(JSON.parse(`{${json.replaceAll('"readsMore":true', '"isolatesReads":true')}`))
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir, readFile, realpath } from 'node:fs/promises'
 import path from 'node:path'
@@ -19,7 +19,7 @@ export async function buildGo(file: string): Promise<BundleResult<GoBundle>> {
   const folder = path.dirname(file)
   try {
     const settings = await readGoSettings(folder)
-    const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
+    const name = `${hash('sha256', file).slice(0, 16)}.wasm`
     const output = path.join(settings.GOCACHE, 'gossip-workbench', name)
     const compiled = await buildTargets(file, (targets, cwd) =>
       compileWasm(targets, {

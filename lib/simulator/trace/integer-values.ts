@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { Contract } from '../protocol/contract.ts'
 import type { Body, Json } from '../protocol/message.ts'
@@ -25,8 +25,8 @@ function toIntegerValue(value: Json): Json {
   const isSmallInteger = typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 2 ** 31
   if (value === null || isSmallInteger) return value
   const { min, max } = substitutes
-  const hash = createHash('sha256').update(JSON.stringify(value)).digest().readUInt32BE()
-  return min + (hash % (max - min + 1))
+  const digest = hash('sha256', JSON.stringify(value), 'buffer').readUInt32BE()
+  return min + (digest % (max - min + 1))
 }
 
 /** The fields of a request that hold a value or an array of values. */

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { decodeText } from '../../../common/decode-text.ts'
 import { isUntouchedStub } from '../../../course/track/stubs.ts'
@@ -42,7 +42,7 @@ export class SourceReader {
       if (specifier && this.#importsLeft-- > 0)
         imports.push(listImportTargets(join(dirname(file), specifier)))
     return {
-      hash: createHash('sha256').update(bytes).digest('hex').slice(0, 16),
+      hash: hash('sha256', bytes).slice(0, 16),
       isEmpty: source.trim() === '',
       isPlainText: !bytes.includes(0) && !/^(%PDF|\{\\rtf)/.test(source),
       isStub: isUntouchedStub(source),

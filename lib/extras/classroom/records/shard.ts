@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { UserError } from '../../../common/user-error.ts'
 
 /** A subset of a class's learners. `part` counts from 1, so "3/8" is the third of eight shards. */
@@ -6,7 +6,7 @@ export type Shard = { part: number; of: number }
 
 /** Hashes only the learner's ID, so that machines agree without coordination. */
 export function isInShard({ part, of }: Shard, id: string): boolean {
-  return createHash('sha256').update(id).digest().readUInt32BE() % of === part - 1
+  return hash('sha256', id, 'buffer').readUInt32BE() % of === part - 1
 }
 
 /** Throws a UserError unless the text is like "3/8". */
