@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { version } from '../../package.json'
 import { ignoreUserError } from '../common/user-error.ts'
 import { detectUpdate, requireCurrentBuild } from '../course/installation/build-guard.ts'
@@ -82,7 +83,7 @@ async function getExitStatus(
     return { exitCode: await work }
   } catch (error) {
     // Ctrl-C also kills our child processes, and Node.js may report their exit just before the signal.
-    if (!signal.aborted) await new Promise((resolve) => setTimeout(resolve, 20))
+    if (!signal.aborted) await sleep(20)
     const cause: unknown = signal.reason ?? error
     if (cause instanceof InterruptedError) return { exitCode: cause.exitCode, message: interruptedMessage }
     const update = detectUpdate()

@@ -179,15 +179,13 @@ export class SourceIndex {
     const around = this.#listAround(line)
     const innermost = around.at(-1)
     if (innermost === undefined) return [line]
-    const known = this.#functions.get(innermost)
-    if (known) return known
-    const all = this.#byFile.get(line.file) ?? []
-    const isHandler = ({ first, last }: LineRange) =>
-      !all.slice(first, last).some((other) => this.#setup.has(other))
-    const { first, last } = around.find(isHandler) ?? innermost
-    const lines = all.slice(first - 1, last)
-    this.#functions.set(innermost, lines)
-    return lines
+    return this.#functions.getOrInsertComputed(innermost, () => {
+      const all = this.#byFile.get(line.file) ?? []
+      const isHandler = ({ first, last }: LineRange) =>
+        !all.slice(first, last).some((other) => this.#setup.has(other))
+      const { first, last } = around.find(isHandler) ?? innermost
+      return all.slice(first - 1, last)
+    })
   }
 
   /** The functions around a line, from the outermost to the innermost. */

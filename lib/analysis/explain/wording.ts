@@ -228,7 +228,7 @@ function listReads(call: RecordedCall, calls: CallIndex): { name: string; line: 
   const { edits, variables } = calls.stateOf(call)
   const lines = [...calls.source.expand(call.lines)]
   return [...variables.parts].flatMap(([name, value]) => {
-    const pattern = new RegExp(String.raw`(?<![\w$]|[^.]\.)${name.replace(/\W/g, '\\$&')}(?![\w$])`)
+    const pattern = new RegExp(String.raw`(?<![\w$]|[^.]\.)${RegExp.escape(name)}(?![\w$])`)
     const line = lines.find(({ words, code }) => words.includes(name) && pattern.test(code))
     // A reused name may mean a local variable on this line.
     if (!line || calls.recording.outlines[line.file]?.reusedNames.includes(name)) return []

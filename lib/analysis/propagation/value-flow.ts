@@ -46,8 +46,7 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
       outcome: 'arrives',
       isReply: isAck(body),
     }
-    const onLink = flow.links.get(`${src} ${dest}`) ?? []
-    if (onLink.length === 0) flow.links.set(`${src} ${dest}`, onLink)
+    const onLink = flow.links.getOrInsert(`${src} ${dest}`, [])
     for (const list of [flow.transmissions, onLink])
       list.splice(list.findLastIndex(({ sentAt }) => sentAt <= at) + 1, 0, transmission)
     return transmission

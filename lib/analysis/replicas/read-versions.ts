@@ -32,13 +32,11 @@ const indexVersions = memoizeFold(() => {
     for (const version of event.siblingVersions ?? [event.version]) {
       const id = `${entry} ${typeof version === 'object' ? formatVector(version) : version}`
       if (version === undefined) firstUnversionedAt = Math.min(firstUnversionedAt, at)
-      if (!ofKey.has(id)) ofKey.set(id, { entry, version, reads: [] })
-      ofKey.get(id)?.reads.push(event)
+      ofKey.getOrInsert(id, { entry, version, reads: [] }).reads.push(event)
       ids.push(id)
     }
-    const own = readings.get(`${node} ${entry}`) ?? []
+    const own = readings.getOrInsert(`${node} ${entry}`, [])
     own.push({ at, count: ids.length, text: ids.sort().join() })
-    readings.set(`${node} ${entry}`, own)
   }
   return { append, read: () => ({ byKey, readings, firstUnversionedAt }) }
 })

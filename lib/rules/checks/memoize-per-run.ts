@@ -8,10 +8,7 @@ export function memoizePerRun<T, Input extends IndexedTrace = Run>(
   compute: (run: Input) => T,
 ): (run: Input) => T {
   const cache = new WeakMap<Input, T>()
-  return (run) => {
-    if (!cache.has(run)) cache.set(run, compute(run))
-    return cache.get(run) as T
-  }
+  return (run) => cache.getOrInsertComputed(run, compute)
 }
 
 export type IndexedTrace = Pick<Run, 'trace' | 'index'>
@@ -19,8 +16,5 @@ export type IndexedTrace = Pick<Run, 'trace' | 'index'>
 /** Like `memoizePerRun`, but keeps up with a run in progress, whose snapshots all share one index. */
 export function memoizeFold<T>(createFold: (run: IndexedTrace) => TraceFold<T>): (run: IndexedTrace) => T {
   const readers = new WeakMap<TraceIndex, (trace: Trace) => T>()
-  return (run) => {
-    if (!readers.has(run.index)) readers.set(run.index, createTraceReader(createFold(run)))
-    return readers.get(run.index)?.(run.trace) as T
-  }
+  return (run) => readers.getOrInsertComputed(run.index, () => createTraceReader(createFold(run)))(run.trace)
 }

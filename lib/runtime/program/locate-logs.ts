@@ -12,10 +12,8 @@ const framePattern = /(\n +at )(.{0,400}(?::\d+:\d+\)?|<anonymous>\)?|\(index \d
 export function locateLogs(events: TraceEvent[], bundle: ScriptBundle): void {
   // A long run logs from the same few lines many times.
   const cache = new Map<string, ReturnType<typeof locateScriptFrames>>()
-  const locate = (frame: string) => {
-    if (!cache.has(frame)) cache.set(frame, locateScriptFrames(`at ${frame}`, bundle))
-    return cache.get(frame)?.[0]
-  }
+  const locate = (frame: string) =>
+    cache.getOrInsertComputed(frame, () => locateScriptFrames(`at ${frame}`, bundle))[0]
   for (const event of events) {
     if (event.kind !== 'log' || event.frame === undefined) continue
     const location = locate(event.frame)

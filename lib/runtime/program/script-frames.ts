@@ -8,9 +8,7 @@ import type { SourceLocation } from './source-location.ts'
 const decodedMaps = new WeakMap<ScriptBundle, SourceMap>()
 
 export function decodeSourceMap(bundle: ScriptBundle): SourceMap {
-  const map = decodedMaps.get(bundle) ?? new SourceMap(bundle.sourceMap)
-  decodedMaps.set(bundle, map)
-  return map
+  return decodedMaps.getOrInsertComputed(bundle, () => new SourceMap(bundle.sourceMap))
 }
 
 /** The stack frames in the learner's files, innermost first. */

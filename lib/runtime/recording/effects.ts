@@ -70,14 +70,12 @@ const localsByFunction = new WeakMap<AnyNode, Set<string>>()
 function isLocal({ name }: Identifier, ancestors: AnyNode[]): boolean {
   const owner = ancestors.findLast(({ type }) => type.includes('Function'))
   if (owner === undefined || !('params' in owner) || owner.async || owner.generator) return false
-  let locals = localsByFunction.get(owner)
-  if (locals === undefined) {
+  const locals = localsByFunction.getOrInsertComputed(owner, () => {
     const patterns = [...owner.params]
     full(owner.body, (node) => {
       if (node.type === 'VariableDeclarator') patterns.push(node.id)
     })
-    locals = new Set(patterns.flatMap((pattern) => (pattern.type === 'Identifier' ? pattern.name : [])))
-    localsByFunction.set(owner, locals)
-  }
+    return new Set(patterns.flatMap((pattern) => (pattern.type === 'Identifier' ? pattern.name : [])))
+  })
   return locals.has(name)
 }

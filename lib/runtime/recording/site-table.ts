@@ -58,9 +58,7 @@ export function createSiteTable({ file: entryFile, code, sourceMap }: ScriptBund
     const file = origin && files.get(origin.originalSource)
     if (origin === undefined || file === undefined) return undefined
     const line = origin.originalLine + 1
-    const key = `${line}:${file}`
-    if (!indexes.has(key)) indexes.set(key, sites.push({ file, line }) - 1)
-    return indexes.get(key)
+    return indexes.getOrInsertComputed(`${line}:${file}`, () => sites.push({ file, line }) - 1)
   }
 
   /** The source map lacks some positions, such as a parenthesis. The entry before one may be from another line. */

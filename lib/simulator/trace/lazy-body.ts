@@ -114,8 +114,7 @@ export function memoizePerContent<Result>(compute: (payload: Body) => Result): (
   return (body) => {
     const content = getContent(body)
     if (content === undefined) return compute(body)
-    if (!cache.has(content)) cache.set(content, compute(content.read()))
-    return cache.get(content) as Result
+    return cache.getOrInsertComputed(content, () => compute(content.read()))
   }
 }
 

@@ -30,14 +30,13 @@ export type ReplicaState = Map<Value, ValueReplicas>
 
 export function openSpan(state: ReplicaState, event: EventOf<'learn'>, events: TraceEvent[]): void {
   const { node, value, record, at } = event
-  const replicas: ValueReplicas = state.get(value) ?? {
+  const replicas = state.getOrInsertComputed(value, () => ({
     value,
     record,
     presence: new Map(),
     learned: new Map(),
     holders: new Set(),
-  }
-  state.set(value, replicas)
+  }))
   const delivery = findCausingDelivery(event, events)
   const span = { from: at, to: Infinity, startEvent: event, endEvent: undefined, delivery }
   const earlier = replicas.presence.get(node)

@@ -44,10 +44,8 @@ export class PublicModules {
         existsSync(getDownloadPath(this.#teacher.GOMODCACHE, module, type)),
       ),
     )
-    for (const module of library === undefined ? downloaded : [library, ...downloaded]) {
-      if (!this.#additions.has(module)) this.#additions.set(module, this.#add(module))
-      await this.#additions.get(module)
-    }
+    for (const module of library === undefined ? downloaded : [library, ...downloaded])
+      await this.#additions.getOrInsertComputed(module, () => this.#add(module))
   }
 
   async #add(module: string): Promise<void> {

@@ -255,7 +255,7 @@ export class RealTimeRun {
     const next = this.#simulation.advance(toMicros(queuedAt), (message, dueAt, deliver) => {
       // A node may need a service's reply to finish starting.
       if (!this.#current.has(message.dest) || isService(message.src)) return deliver()
-      const inbox = this.#inboxes.get(message.dest) ?? []
+      const inbox = this.#inboxes.getOrInsert(message.dest, [])
       // After a restart, the inbox may still hold messages that were due earlier.
       const planned = isStartupTopology(message)
         ? Number.NEGATIVE_INFINITY
@@ -266,7 +266,6 @@ export class RealTimeRun {
         planned,
         deliver,
       })
-      this.#inboxes.set(message.dest, inbox)
     })
     return toMs(next ?? Number.POSITIVE_INFINITY)
   }

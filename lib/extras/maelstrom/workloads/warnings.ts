@@ -76,9 +76,7 @@ function findEndlessTraffic(plan: Plan, { serverMessages }: TraceIndex): TestWar
     // A reply is the requester's traffic, unless it answers a reply.
     if (isReply && replySenders.get(cause) !== dest) continue
     const key = `${src} ${dest} ${body.type}`
-    const flow = flows.get(key) ?? { src, dest, type: body.type, times: [] }
-    flow.times.push(at)
-    flows.set(key, flow)
+    flows.getOrInsert(key, { src, dest, type: body.type, times: [] }).times.push(at)
   }
   const excessive = [...flows.values()].filter(({ times }) => isExcessive(times))
   const busiest = maxBy(excessive, ({ times }) => times.length)

@@ -66,10 +66,7 @@ function indexArrivals(
 ): Map<string, EventOf<'deliver'>[]> {
   const arrivals = new Map<string, EventOf<'deliver'>[]>()
   function add({ event, deliveries }: SentMessage, value: Value) {
-    const key = `${event.dest} ${valueKey(value)}`
-    const existing = arrivals.get(key)
-    if (existing === undefined) arrivals.set(key, [...deliveries])
-    else existing.push(...deliveries)
+    arrivals.getOrInsert(`${event.dest} ${valueKey(value)}`, []).push(...deliveries)
   }
   for (const [value, writes] of findWrites(run, workload)) for (const { sent } of writes) add(sent, value)
   for (const { forward, values } of forwards) for (const value of values) add(forward, value)

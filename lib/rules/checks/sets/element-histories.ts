@@ -26,8 +26,7 @@ export function findElementHistories(run: Run, workload: SetWorkload): ElementHi
     histories.set(value, { value, updates, changes: [] })
   for (const event of run.events('learn', 'forget')) {
     const { value } = event
-    if (!histories.has(value)) histories.set(value, { value, updates: [], changes: [] })
-    histories.get(value)?.changes.push(event)
+    histories.getOrInsert(value, { value, updates: [], changes: [] }).changes.push(event)
   }
   return [...histories.values()]
 }
@@ -42,8 +41,7 @@ export function findSetUpdates(run: Run, workload: SetWorkload): Map<Value, SetU
         const [arrival] = sent.deliveries
         if (arrival === undefined) continue
         const ack = isAcknowledged(operation) ? sent.reply?.deliveries[0] : undefined
-        if (!byElement.has(value)) byElement.set(value, [])
-        byElement.get(value)?.push({ kind, node, operation, arrival, ack })
+        byElement.getOrInsert(value, []).push({ kind, node, operation, arrival, ack })
       }
     }
   }

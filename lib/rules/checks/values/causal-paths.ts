@@ -34,10 +34,8 @@ export const getHappensBefore = memoizePerRun(({ trace }: Run): HappensBefore =>
   const crashes = trace.events.filter(({ kind }) => kind === 'crash')
   const zero: Clock = Array.from({ length: trace.plan.nodes.length + crashes.length }, () => 0)
   const getClock = (node: string) => histories.get(node)?.at(-1)?.clock ?? zero
-  const setClock = (node: string, since: number, clock: Clock) => {
-    if (!histories.has(node)) histories.set(node, [])
-    histories.get(node)?.push({ since, clock })
-  }
+  const setClock = (node: string, since: number, clock: Clock) =>
+    histories.getOrInsert(node, []).push({ since, clock })
   const incarnations = new Map(trace.plan.nodes.map((node, incarnation) => [node, incarnation]))
   let incarnationCount = incarnations.size
   const clocksByMessage: Clock[] = []
