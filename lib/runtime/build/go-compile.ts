@@ -99,12 +99,13 @@ function listOwnFiles(packages: GoPackage[], cwd: string): string[][] {
     .map(({ Dir, GoFiles = [] }) => GoFiles.map((name) => path.join(Dir, name)))
 }
 
+/** The paths of a package's source and embedded files. */
+export function listPackageFiles({ Dir, GoFiles = [], EmbedFiles = [] }: GoPackage): string[] {
+  return [...GoFiles, ...EmbedFiles].map((name) => path.join(Dir, name))
+}
+
 async function hashSources(packages: GoPackage[]): Promise<string> {
-  const files = packages
-    .filter(({ Standard }) => !Standard)
-    .flatMap(({ Dir, GoFiles = [], EmbedFiles = [] }) =>
-      [...GoFiles, ...EmbedFiles].map((name) => path.join(Dir, name)),
-    )
+  const files = packages.filter(({ Standard }) => !Standard).flatMap(listPackageFiles)
   const hashes: string[] = []
   for (const file of files) hashes.push(hash('sha256', await readFile(file)))
   return hash('sha256', hashes.join())

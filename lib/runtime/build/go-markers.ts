@@ -4,6 +4,7 @@
 import { readFile } from 'node:fs/promises'
 import type { GoSource } from '../program/bundle.ts'
 import { type GoSite, type GoSyntax, listGoSites } from '../program/go-syntax.ts'
+import { applyEdits, type Edit } from '../program/syntax-tree.ts'
 import type { Overlay } from './go-overlay.ts'
 import { type ParserOptions, parseGo } from './go-parser.ts'
 
@@ -47,37 +48,29 @@ export async function markPackages(
       isMain && '; import __workbenchRuntime "runtime"',
     ]
     const insertions = [
-      { at: syntax.header, text: imports.filter(Boolean).join('') },
+      { start: syntax.header, text: imports.filter(Boolean).join('') },
       ...listMarkers(sites, firstWord),
     ]
     const declarations = (isFirst ? declareMarks(words) : '') + (isMain ? declareHostCalls(words) : '')
-    overlay.set(compiled, prefix + insert(source.text, insertions) + declarations)
+    overlay.set(compiled, prefix + applyEdits(source.text, insertions) + declarations)
     firstWord += sites.length
   }
   return { overlay, sources: files.map(({ source }, index) => ({ ...source, syntax: parsed[index] })) }
 }
 
-type Insertion = { at: number; text: string }
-
 /** At one place, a block closes first. The others are already in order: an entry, a `case`, its statement, an exit. */
-function listMarkers(sites: GoSite[], firstWord: number): Insertion[] {
+function listMarkers(sites: GoSite[], firstWord: number): Edit[] {
   const closers = sites.flatMap((site) =>
-    site.kind === 'statement' && site.statement.isElseIf ? { at: site.statement.end, text: '}' } : [],
+    site.kind === 'statement' && site.statement.isElseIf ? { start: site.statement.end, text: '}' } : [],
   )
-  const markers = sites.map((site, index): Insertion => {
+  const markers = sites.map((site, index): Edit => {
     const word = `${marks}[${firstWord + index}]`
-    if (site.kind === 'entry') return { at: site.at, text: `${marks}[0]--; ${word} = ${marks}[0];` }
+    if (site.kind === 'entry') return { start: site.at, text: `${marks}[0]--; ${word} = ${marks}[0];` }
     if (site.kind === 'statement')
-      return { at: site.at, text: `${site.statement.isElseIf ? '{' : ''}${word}++;` }
-    return { at: site.at, text: `;${word}++` }
+      return { start: site.at, text: `${site.statement.isElseIf ? '{' : ''}${word}++;` }
+    return { start: site.at, text: `;${word}++` }
   })
   return [...closers, ...markers]
-}
-
-function insert(text: string, insertions: Insertion[]): string {
-  const sorted = insertions.toSorted((a, b) => a.at - b.at)
-  const parts = sorted.map(({ at, text: added }, index) => text.slice(sorted[index - 1]?.at ?? 0, at) + added)
-  return parts.join('') + text.slice(sorted.at(-1)?.at)
 }
 
 /** The linker gives all the packages one array. */

@@ -14,7 +14,7 @@ import path from 'node:path'
 import { isGoFile } from '../../../common/language.ts'
 import { findModuleRoot, listGoFiles, parseGoErrors } from '../../../runtime/build/go-build.ts'
 import { go, readGoSettings } from '../../../runtime/build/go-command.ts'
-import { compileWasm, type GoPackage } from '../../../runtime/build/go-compile.ts'
+import { compileWasm, type GoPackage, listPackageFiles } from '../../../runtime/build/go-compile.ts'
 import type { BuildError, BundleResult } from '../../../runtime/program/bundle.ts'
 import { isWithin } from './files.ts'
 
@@ -90,10 +90,10 @@ async function buildIn(
         },
         onPackages(packages) {
           checkPackages(packages)
-          read = listSources(packages, copy)
+          read = packages.filter(({ Dir }) => isWithin(copy, Dir)).flatMap(listPackageFiles)
         },
       })
-      for (const source of read) onRead(path.join(root, source))
+      for (const source of read) onRead(path.join(root, path.relative(copy, source)))
       return { kind: 'built', bundle: { kind: 'go', file, ...compiled } }
     } catch (error) {
       const { code, stderr = '' } = error as { code?: unknown; stderr?: string }
@@ -131,15 +131,6 @@ async function prepareModule(scratch: string, file: string, root: string, goVers
   // Loose files next to the program may be its helpers or unrelated, so fall back to the file alone.
   const targets = hasModule && programs.length <= 1 ? ['.'] : ['.', `./${name}`]
   return { copy, folder, targets }
-}
-
-/** The packages' source and embedded files within `copy`, relative to it. */
-function listSources(packages: GoPackage[], copy: string): string[] {
-  return packages
-    .filter(({ Dir }) => isWithin(copy, Dir))
-    .flatMap(({ Dir, GoFiles = [], EmbedFiles = [] }) =>
-      [...GoFiles, ...EmbedFiles].map((name) => path.join(path.relative(copy, Dir), name)),
-    )
 }
 
 /** Go announces the download of a module's source, but not of a go.mod that it needs for the module graph. */
