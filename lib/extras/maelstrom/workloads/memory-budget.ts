@@ -5,8 +5,11 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { buildTopology } from './plan.ts'
 import type { TestSettings } from './settings.ts'
 
-// A test must stay under 1 GB. These estimates of V8's heap use were measured on Node.js 20. Unlike actual heap usage,
-// they are deterministic, so a seed always stops at the same event.
+// A test must stay under 1 GB. Unlike V8's actual heap use, these estimates are deterministic, so a seed always stops at
+// the same event. They were checked on Node.js 26, against the growth of `heapUsed` after a forced GC, in a fresh process
+// that holds a run's plan, trace, index and history. For echo, unique-ids and four kinds of broadcast, each run for 10 s
+// and 30 s, the heap was 78% to 106% of the estimate. Only the sum is that close: an event takes about 100 bytes, a
+// message's index entries 180 to 320, and a planned request under 200.
 
 /** For the trace and its index. The rest of the gigabyte is for garbage and the sandbox. */
 export const traceLimitMb = 350
