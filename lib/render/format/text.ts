@@ -101,8 +101,7 @@ export function truncate(line: string, width: number, ellipsis: string): string 
   for (const part of line.split(ansiStyle)) {
     if (part.startsWith('\u001b')) clipped += part
     else if (!isFull) {
-      graphemes ??= new Intl.Segmenter()
-      for (const { segment } of graphemes.segment(part)) {
+      for (const { segment } of segmentGraphemes(part)) {
         available -= measureWidth(segment)
         isFull = available < 0
         clipped += isFull ? ellipsis : segment
@@ -116,7 +115,12 @@ export function truncate(line: string, width: number, ellipsis: string): string 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI sequences start with ESC
 const ansiStyle = /(\u001b\[[\d;]*m)/
 /** Created lazily, because construction takes 10 ms. */
-let graphemes: Intl.Segmenter | undefined
+let segmenter: Intl.Segmenter | undefined
+
+export function segmentGraphemes(text: string): Intl.Segments {
+  segmenter ??= new Intl.Segmenter()
+  return segmenter.segment(text)
+}
 
 /** Relative to `base` if the file is inside it. */
 export function formatPath(file: string, base: string): string {

@@ -1,14 +1,14 @@
-import { type AppProps, Box, Text, useApp, useWindowSize } from 'ink'
+import { type AppProps, Box, Text, useApp, useStdin, useWindowSize } from 'ink'
 import { type Ref, useImperativeHandle, useLayoutEffect, useMemo, useState } from 'react'
 import { toDemonstrationStyle } from '../../render/print/task-overview.ts'
 import { Footer } from '../kit/components/footer.tsx'
 import { SaveStatusContext } from '../kit/components/screen.tsx'
 import { PaddedText } from '../kit/components/text.tsx'
-import { useKeys } from '../kit/hooks/use-keys.ts'
 import { SessionContext, useSessionState } from '../kit/hooks/use-session.ts'
 import { type Theme, ThemeContext } from '../kit/hooks/use-theme.ts'
 import type { Keymap } from '../kit/keys/keymap.ts'
 import { listFooterBindings } from '../kit/keys/next-step.ts'
+import { readKeys } from '../kit/keys/read-keys.ts'
 import type { AppState } from '../kit/store/state.ts'
 import { isShrinking } from '../screens/run/reduce.ts'
 import { getRun, runSlot } from '../screens/run/slot.ts'
@@ -39,7 +39,8 @@ export function App({ session, theme, ref }: { session: TuiSession; theme: Theme
   const state = useSessionState(session, getFrameMs)
   const { columns, rows } = useWindowSize()
   const demonstrationTheme = useMemo(() => toDemonstrationStyle(theme), [theme])
-  useKeys(session.press, session.paste)
+  const { stdin } = useStdin()
+  useLayoutEffect(() => readKeys(stdin, session.press, session.paste), [stdin, session])
   return (
     <SessionContext value={session}>
       <ThemeContext value={showsProblemRun(state) ? demonstrationTheme : theme}>

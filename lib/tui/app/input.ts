@@ -116,13 +116,13 @@ export function createInput(
   }
 
   /** Types into the focused text field. Pasted text never triggers key bindings. */
-  function paste(text: string) {
+  function paste(pasted: string): void {
     events.emit('input')
-    for (const character of text.replace(/\p{Cc}/gu, '')) {
-      const intent = getKeymap(getState()).typed?.(character)
-      if (intent === undefined) return notify('Pasted text does nothing here.')
-      handleIntent(intent)
-    }
+    const text = pasted.replace(/\p{Cc}/gu, '')
+    if (text === '') return
+    const { typed } = getKeymap(getState())
+    notify(typed ? '' : 'Pasted text does nothing here.')
+    if (typed) handleIntent(typed(text))
   }
 
   return { handleIntent, press, paste }

@@ -1,9 +1,10 @@
 // Writes to stdin the bytes that a terminal sends.
+import { PassThrough } from 'node:stream'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import * as fc from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { useKeys } from '../../../lib/tui/kit/hooks/use-keys.ts'
-import { renderApp, renderAt } from '../render.tsx'
+import { readKeys } from '../../../lib/tui/kit/keys/read-keys.ts'
+import { renderApp } from '../render.tsx'
 
 const esc = '\u001b'
 const paste = (text: string) => `${esc}[200~${text}${esc}[201~`
@@ -19,22 +20,27 @@ const functionKeys = [
   ]),
 ].map((key) => esc + key)
 
-function Listener({ reported }: { reported: string[] }) {
-  useKeys(
+/**
+ * Returns a function that takes reads, and pauses in milliseconds of a fake clock. It resolves to the keys and pastes
+ * that were reported.
+ */
+function listen() {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const reported: string[] = []
+  const stdin = new PassThrough()
+  const stop = readKeys(
+    stdin,
     (key) => reported.push(key),
     (text) => reported.push(`paste ${text}`),
   )
-  return null
-}
-
-/** Returns a function that writes each chunk as a separate read, and resolves to the keys and pastes that were reported. */
-async function listen() {
-  const reported: string[] = []
-  const { stdin } = await renderAt(<Listener reported={reported} />)
-  return async (...chunks: string[]) => {
-    for (const chunk of chunks) {
-      stdin.write(chunk)
-      await nextTurn()
+  onTestFinished(stop)
+  return async (...steps: (string | Buffer | number | (() => void))[]) => {
+    for (const step of steps) {
+      if (typeof step === 'number') vi.advanceTimersByTime(step)
+      else if (typeof step === 'function') step()
+      else stdin.write(step)
+      if (typeof step !== 'function') await nextTurn()
     }
     return reported.splice(0)
   }
@@ -54,7 +60,7 @@ it('ignores every function key with every modifier', async () => {
 })
 
 it('still reads keys after each of 5,000 random escape sequences', async () => {
-  const send = await listen()
+  const send = listen()
   const sequence = fc.tuple(
     fc.constantFrom('[', '[', '[', '[[', 'O', 'N', ']', 'P', '', `${esc}[`, `${esc}O`),
     fc.array(fc.oneof(fc.nat(40), fc.nat(), fc.constantFrom('', '?1', '<0', '1:3')), { maxLength: 3 }),
@@ -67,7 +73,7 @@ it('still reads keys after each of 5,000 random escape sequences', async () => {
 })
 
 it('types no character of any short control sequence', async () => {
-  const send = await listen()
+  const send = listen()
   const parameters = ['', ...[...'0123456789'].flatMap((digit) => [digit, `${digit};5`])]
   const finals = Array.from({ length: 63 }, (_, index) => String.fromCharCode(64 + index))
   for (const start of ['[', '[[', 'O'])
@@ -95,7 +101,7 @@ it.each([
   `]8;;https://example.com${esc}\\`,
   `P1$r0m${esc}\\`,
 ])('ignores Esc and %j, also in a paste', async (rest) => {
-  const send = await listen()
+  const send = listen()
   expect(await send(`a${esc}${rest}b`)).toEqual(['a', 'b'])
   expect(await send(paste(`a${esc}${rest}b`))).toEqual(['paste ab'])
 })
@@ -112,14 +118,14 @@ it.each([
   ],
   [[`${esc}[A${esc}OB${esc}[1;5C${esc}${esc}[D`], ['up', 'down', 'right', 'left']],
   [[`${esc}[H${esc}OF${esc}[1~${esc}[4~`], ['home', 'end', 'home', 'end']],
-  [[`${esc}[5~${esc}[6;2~${esc}[Z${esc}[3~`], ['page-up', 'page-down', 'shift-tab', 'backspace']],
+  [[`${esc}[5~${esc}[6;2~${esc}[Z${esc}[3~`], ['page-up', 'page-down', 'shift-tab', 'delete']],
   [[`${esc}[13;2u${esc}[99;5u`], ['enter', 'ctrl-c']],
   [[`\u007f\b${esc}\u007f${esc}[127u`], ['backspace', 'backspace', 'backspace', 'backspace']],
   [
     [`\u0015\u0017\u001a\u0001\t \r${esc}\r`],
-    ['ctrl-u', 'ctrl-w', 'ctrl-z', 'tab', 'space', 'enter', 'enter'],
+    ['ctrl-u', 'ctrl-w', 'ctrl-z', 'ctrl-a', 'tab', 'space', 'enter', 'enter'],
   ],
-  [[`${esc}qé🎉${esc}${esc}j`], ['é', '🎉', 'esc', 'j']],
+  [[`${esc}qé🎉${esc}${esc}j`], ['é', '🎉', 'esc', 'esc', 'j']],
   // Split between reads.
   [
     [`${esc}[200~a${esc}`, '[201~q'],
@@ -138,15 +144,97 @@ it.each([
     ['paste a', 'paste b', 'paste c'],
   ],
 ])('reads %j as %j', async (chunks, reported) => {
-  const send = await listen()
+  const send = listen()
   expect(await send(...chunks)).toEqual(reported)
 })
 
-it('reads a key that is typed a second after Alt-[', async () => {
-  const send = await listen()
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-  onTestFinished(() => void vi.useRealTimers())
-  await send(`${esc}[`)
-  vi.advanceTimersByTime(1000)
-  expect(await send('q')).toEqual(['q'])
+const start = `${esc}[200~`
+const end = `${esc}[201~`
+const down = `${esc}[B`
+
+it.each<[string, (string | number)[], string[]]>([
+  ['Esc, within 100 ms', [esc, 100], ['esc']],
+  ['a letter right after Esc', [esc, 10, 'j'], ['esc', 'j']],
+  ['a digit long after Esc', [esc, 200, '2'], ['esc', '2']],
+  ['an arrow right after Esc', [esc, 10, down], ['esc', 'down']],
+  ['Ctrl-C right after Esc', [esc, '\u0003'], ['esc', 'ctrl-c']],
+  ['Esc twice', [esc, 10, esc, 100], ['esc', 'esc']],
+  ['Esc twice in one read', [esc + esc, 100], ['esc', 'esc']],
+  ['a key a second after Alt-[', [`${esc}[`, 1000, 'q'], ['q']],
+  ['no text from an arrow that came too late', [esc, 300, '[B'], ['esc', 'down']],
+  ['a paste that came too late after its Esc', [esc, 5000, `[200~q${end}`], ['esc', 'paste q']],
+  ['a paste with a stall in its start marker', [`${esc}[2`, 5000, `00~q${end}`], ['paste q']],
+  ['an end marker split by 500 ms', [`${start}a${esc}[2`, 500, '01~', 'q'], ['paste a', 'q']],
+  ['an end marker split by 5 s', [`${start}a${esc}[2`, 5000, '0', '1', '~', 'jk'], ['paste a', 'j', 'k']],
+  ['a paste that stalls', [`${start}a`, 5000, 'qq', 'q', end, 'j'], ['paste a', 'paste qqq', 'j']],
+  ['keys after a paste with no end', [`${start}abc`, 1000, 'j', 'kk'], ['paste abc', 'j', 'k', 'k']],
+  ['an arrow that is pressed until it works', [`${start}a`, 600, down, 400, down], ['paste a', 'down']],
+  ['Ctrl-C in a paste with no end', [`${start}a`, 500, '\u0003', 400, '\u0003', 100], ['ctrl-c']],
+  ['Ctrl-C and more in a paste with no end', [`${start}a\u0003`, 'x', 1000], ['ctrl-c']],
+  ['Ctrl-C after a paste with no end', [`${start}a`, 1000, '\u0003'], ['paste a', 'ctrl-c']],
+  ['pasted Ctrl-C as text', [`${start}a\u0003`, 500, end, 5000], ['paste a\u0003']],
+])('reads %s', async (_, steps, reported) => {
+  expect(await listen()(...steps)).toEqual(reported)
+})
+
+it('reads data that is waiting when a late timer fires', async () => {
+  const send = listen()
+  expect(await send(esc, () => vi.advanceTimersByTime(5000), '[B', 5000)).toEqual(['down'])
+})
+
+it('reports a paste of 4 MB once', async () => {
+  const reads = Array<string>(1000).fill('q'.repeat(4000))
+  const reported = await listen()(start, ...reads, end)
+  expect(reported.map(({ length }) => length)).toEqual(['paste '.length + 4_000_000])
+})
+
+it('reads the same keys and pastes when they are split at any bytes, with gaps up to the wait', async () => {
+  const send = listen()
+  const sequences = Object.entries({
+    '[A': 'up',
+    OB: 'down',
+    '[1;5C': 'right',
+    '[D': 'left',
+    '[1~': 'home',
+    OF: 'end',
+    '[5~': 'page-up',
+    '[6$': 'page-down',
+    '[3~': 'delete',
+    '[Z': 'shift-tab',
+    OM: 'enter',
+    '[99;5u': 'ctrl-c',
+  }).map(([rest, name]) => ({ bytes: esc + rest, reported: [name] }))
+  const ignored = ['[15~', '[[A', 'OP', '[2 q'].map((rest) => ({ bytes: esc + rest, reported: [] }))
+  const controls = Object.entries({ '\r': 'enter', '\u007f': 'backspace', '\u000b': 'ctrl-k', ' ': 'space' })
+  const key = fc.constantFrom(
+    ...sequences,
+    ...ignored,
+    ...controls.map(([bytes, name]) => ({ bytes, reported: [name] })),
+    ...[...'q[O2~é日🎉'].map((bytes) => ({ bytes, reported: [bytes] })),
+  )
+  const pasted = fc
+    .array(fc.constantFrom(...'q\r\u0003日🎉', '[201~', `${esc}[31m`, down), { maxLength: 12 })
+    .map((parts) => ({
+      bytes: paste(`${parts.join('')}.`),
+      reported: [`paste ${parts.filter((part) => !part.startsWith(esc)).join('')}.`],
+    }))
+  // No gap means that the byte shares a read with the next one.
+  const gaps = fc.array(fc.option(fc.nat(99), { freq: 2 }), { minLength: 1 })
+  const property = fc.asyncProperty(fc.array(fc.oneof(key, key, pasted)), gaps, async (inputs, someGaps) => {
+    const bytes = Buffer.from(inputs.map((input) => input.bytes).join(''))
+    for (const pattern of [[99], someGaps]) {
+      const steps: (Buffer | number)[] = []
+      let first = 0
+      for (const index of bytes.keys()) {
+        const gap = pattern[index % pattern.length]
+        if (typeof gap !== 'number') continue
+        steps.push(bytes.subarray(first, index + 1), gap)
+        first = index + 1
+      }
+      expect(await send(...steps, bytes.subarray(first), 5000)).toEqual(
+        inputs.flatMap((input) => input.reported),
+      )
+    }
+  })
+  await fc.assert(property, { seed: 1, numRuns: 200 })
 })

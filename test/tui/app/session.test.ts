@@ -59,8 +59,8 @@ describe('j and k', () => {
   })
 
   it('are letters in a text field', () => {
-    expect(inspectAfter(...'/jk').track?.query).toBe('jk')
-    expect(inspectAfter(...'f10k').fanout?.draft).toBe('10k')
+    expect(inspectAfter(...'/jk').track?.query.text).toBe('jk')
+    expect(inspectAfter(...'f10k').fanout?.draft.text).toBe('10k')
   })
 })
 
@@ -68,9 +68,9 @@ describe('searching', () => {
   it('treats bound keys as text', () => {
     const { session, press } = startSession()
     press('/', 'q', 'space', 'j', 'backspace')
-    expect(inspect(session).track as TrackState).toMatchObject({ searching: true, query: 'q ' })
+    expect(inspect(session).track as TrackState).toMatchObject({ searching: true, query: { text: 'q ' } })
     press('esc')
-    expect(inspect(session).track as TrackState).toMatchObject({ searching: false, query: '' })
+    expect(inspect(session).track as TrackState).toMatchObject({ searching: false, query: { text: '' } })
   })
 
   it('keeps the query after returning from a task', () => {
@@ -78,7 +78,10 @@ describe('searching', () => {
     press('/', ...'2p-set', 'enter')
     expect(inspect(session)).toMatchObject({ screen: 'task', task: { task: { number: '4.2' } } })
     press('esc', 'q')
-    expect(inspect(session)).toMatchObject({ screen: 'track', track: { searching: false, query: '2p-set' } })
+    expect(inspect(session)).toMatchObject({
+      screen: 'track',
+      track: { searching: false, query: { text: '2p-set' } },
+    })
   })
 })
 
@@ -89,7 +92,7 @@ describe('pasted text', () => {
     expect(inspect(session)).toMatchObject({ screen: 'track', notice: 'Pasted text does nothing here.' })
     press('/')
     session.paste('tree\r')
-    expect(inspect(session).track as TrackState).toMatchObject({ searching: true, query: 'tree' })
+    expect(inspect(session).track as TrackState).toMatchObject({ searching: true, query: { text: 'tree' } })
   })
 })
 

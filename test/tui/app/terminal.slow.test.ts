@@ -1,5 +1,6 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { quoteForShell } from '../../../lib/common/quote-for-shell.ts'
 import { createTempDir } from '../../cli/workbench.ts'
@@ -50,6 +51,23 @@ it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', as
   expect(terminal.frames.filter((frame) => !isIntact(frame))).toEqual([])
 })
 
+it('scrolls on an arrow that is split by 50 ms', async () => {
+  // A busy machine can stretch the gap past the wait. The UI then rightly reads Esc, so that attempt is repeated.
+  const splitArrow = async () => {
+    const terminal = await start('violated')
+    await openTask(terminal)
+    await terminal.pressAndWait(tab, 'Paragraph 1 ')
+    await terminal.pressAndWait(down, '↑ 1 more')
+    terminal.press(esc)
+    await sleep(50)
+    await terminal.pressAndWait('[B', /↑ 2 more|Gossip Workbench/)
+    const screen = terminal.screen().join('\n')
+    terminal.close()
+    return screen
+  }
+  await expect.poll(splitArrow, { timeout: 100_000 }).toContain('↑ 2 more')
+})
+
 describe('on exit', () => {
   const expectCleanExit = async (terminal: Terminal, exitCode: number) => {
     expect(await terminal.exited).toMatchObject({ exitCode })
@@ -75,6 +93,12 @@ describe('on exit', () => {
     await openTask(terminal)
     await terminal.pressAndWait('g', 'grading 12/12')
     terminal.press(ctrlC)
+    await expectCleanExit(terminal, 130)
+  })
+
+  it('Ctrl-C exits during a paste that never ends', async () => {
+    const terminal = await start('violated')
+    terminal.press(`${esc}[200~abc`, ctrlC)
     await expectCleanExit(terminal, 130)
   })
 

@@ -3,7 +3,9 @@ import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { padEnd, truncate } from '../../../render/format/text.ts'
 import { useTheme } from '../hooks/use-theme.ts'
+import type { EditableText } from '../keys/edit-text.ts'
 import { ScrollText } from './scroll-view.tsx'
+import { TextField } from './text-field.tsx'
 
 /** A heading can't be selected. */
 export type ListRow = string | { heading: string }
@@ -37,17 +39,14 @@ export function ChoiceList({ items, selected }: { items: string[]; selected: num
   return <Text>{`${selected + 1} of ${items.length}: ${items[selected]?.trim()}`}</Text>
 }
 
-type SearchFieldProps = { prompt?: string; query: string; isFocused: boolean }
+type SearchFieldProps = { prompt?: string; query: EditableText; isFocused: boolean }
 
 export function SearchField({ prompt = '/', query, isFocused }: SearchFieldProps) {
   const { paint } = useTheme()
   return (
-    <Box flexShrink={0} aria-label={`Search: ${query}`}>
-      <Text wrap="truncate-start">
-        {paint('title', prompt)} {query}
-        {isFocused && paint('selected', ' ')}
-        {query === '' && paint('quiet', ' type to filter')}
-      </Text>
+    <Box flexShrink={0} columnGap={1} aria-label={`Search: ${query.text}`}>
+      <Text>{paint('title', prompt)}</Text>
+      <TextField field={query} hasCursor={isFocused} placeholder=" type to filter" />
     </Box>
   )
 }

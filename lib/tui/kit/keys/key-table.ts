@@ -14,9 +14,10 @@ export const keyTable = {
   page: { keys: ['page-up', 'page-down'], help: 'Scroll by a page' },
   ends: { keys: ['home', 'end'], help: 'Go to the first or last' },
   play: { keys: ['space'], help: 'Play or pause' },
-  erase: { keys: ['backspace'], help: 'Delete a character' },
-  eraseWord: { keys: ['ctrl-w'], help: 'Delete a word' },
-  eraseLine: { keys: ['ctrl-u'], help: 'Delete to the start' },
+  editText: {
+    keys: ['backspace', 'delete', ...[...'abdefkuw'].map((letter) => `ctrl-${letter}`)],
+    help: 'Edit the text',
+  },
   edit: { keys: ['e'], help: 'Edit your program' },
   language: { keys: ['L'], help: 'Switch to Go or TypeScript' },
   grade: { keys: ['g'], help: 'Grade your program' },

@@ -66,8 +66,8 @@ export type KeyBinding = {
 
 export type Keymap = {
   bindings: KeyBinding[]
-  /** Handles unbound characters, for text fields. */
-  typed?(character: string): Intent
+  /** Handles unbound characters and pasted text, for text fields. */
+  typed?(text: string): Intent
   /** Starts the footer if the next step has no key. */
   instruction?: string | undefined
 }
@@ -116,9 +116,9 @@ export const withoutKey = (binding: KeyBinding): KeyBinding => hide({ ...binding
 
 export const getKeys = ({ meaning }: KeyBinding): KeyName[] => (meaning ? keyTable[meaning].keys : [])
 
-/** Turns j and k into arrows. A text field, which is any keymap that can erase, needs them as letters. */
+/** Turns j and k into arrows. A text field needs them as letters. */
 export function resolveAlias({ bindings }: Keymap, key: KeyName): KeyName {
-  const isTextField = bindings.some(({ meaning }) => meaning === 'erase')
+  const isTextField = bindings.some(({ meaning }) => meaning === 'editText')
   return isTextField ? key : (moveAliases.get(key) ?? key)
 }
 

@@ -1,6 +1,8 @@
+import { formatNumber } from '../../../common/format.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { PlaybackAction } from '../../../render/viewer/playback.ts'
 import type { AppState } from '../store/state.ts'
+import { type EditableText, editText, insertText } from './edit-text.ts'
 import type { KeyName } from './key-table.ts'
 import {
   bind,
@@ -95,22 +97,31 @@ export function bindSelection(move: (by: number) => Intent): KeyBinding[] {
   ]
 }
 
-/** `before` is the text before the cursor, and `keep` gets the part of it that remains. */
-export function bindErasing(before: string, keep: (text: string) => Intent): KeyBinding[] {
-  // JSON has no spaces, so punctuation ends a word too.
-  const lastWord = /[\p{L}\p{N}_]*[^\p{L}\p{N}_]*$/u
-  return [
-    bind('erase', keep(before.replace(/.$/u, '')), 'Delete the last character'),
-    bind('eraseWord', () => keep(before.replace(lastWord, '')), 'Delete the last word'),
-    bind('eraseLine', keep(''), 'Delete to the start'),
-  ]
-}
+export type TextFieldKeymap = Required<Pick<Keymap, 'bindings' | 'typed'>>
 
-/** The keymap of a text field that has focus, and is edited at its end. */
-export function bindTextField(text: string, setText: (text: string) => Intent, others: KeyBinding[]): Keymap {
+/** Every key searches or parses the whole text, so a huge paste would slow the UI down. */
+const maxTextLength = 10_000
+
+/** The keymap of a text field that has focus. A screen that binds the left and right arrows moves the cursor itself. */
+export function bindTextField(
+  field: EditableText,
+  setField: (field: EditableText) => Intent,
+  screenBindings: KeyBinding[],
+): TextFieldKeymap {
+  // Home and End move a list's selection only until there's text to move in.
+  const kept = screenBindings.filter(({ meaning }) => meaning !== 'ends' || field.text === '')
+  const editing = (['editText', 'step', 'ends'] as const)
+    .filter((meaning) => !kept.some((binding) => binding.meaning === meaning))
+    .map((meaning) => ({ meaning, intent: (key: KeyName) => setField(editText(field, key)) }))
   return {
-    bindings: [...others, ...bindErasing(text, setText)],
-    typed: (character) => setText(text + character),
+    bindings: [...kept, ...editing],
+    typed: (text) =>
+      field.text.length + text.length > maxTextLength
+        ? {
+            kind: 'notice',
+            text: `That's too long. A field holds ${formatNumber(maxTextLength)} characters.`,
+          }
+        : setField(insertText(field, text)),
   }
 }
 

@@ -1,4 +1,5 @@
-import { bind, type KeyBinding, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
+import type { EditableText } from '../../kit/keys/edit-text.ts'
+import { bind, type Intent, type KeyBinding, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
 import { bindSelection, bindTextField } from '../../kit/keys/shared-bindings.ts'
 import { type ActionsState, actionsSlot } from './state.ts'
 import { scoreText } from './vocabulary.ts'
@@ -24,18 +25,23 @@ export function listActions({ bindings }: Keymap, query: string): KeyBinding[] {
   return ranked.filter(({ isUnavailable }, index) => !isUnavailable || index === 0)
 }
 
+/** Guessing compares every word with every action, which would take seconds for a pasted page. */
+const maxGuessedLength = 100
+
 function guessActions(actions: KeyBinding[], query: string): KeyBinding[] {
-  const scores = actions.map(({ label = '', description }) => scoreText(query, `${label} ${description}`))
+  const text = query.slice(0, maxGuessedLength)
+  const scores = actions.map(({ label = '', description }) => scoreText(text, `${label} ${description}`))
   const best = Math.max(...scores)
   return actions.filter((_, index) => best > 0 && scores[index] === best)
 }
 
 /** `covered` is the keymap of the screen that opened the list. */
 export function getActionListKeymap({ query, index }: ActionsState, covered: Keymap): Keymap {
-  const actions = listActions(covered, query)
+  const actions = listActions(covered, query.text)
   const binding = actions[index]
-  const show = (text: string, selected = 0) => actionsSlot.set({ query: text, index: selected })
-  return bindTextField(query, show, [
+  const search = (edited: EditableText): Intent =>
+    actionsSlot.set({ query: edited, index: edited.text === query.text ? index : 0 })
+  return bindTextField(query, search, [
     bind(
       'open',
       binding ? { kind: 'run-action', binding } : unavailable('No action is selected.'),
@@ -43,6 +49,8 @@ export function getActionListKeymap({ query, index }: ActionsState, covered: Key
       'run',
     ),
     bind('back', { kind: 'pop' }, 'Close the list', 'close'),
-    ...bindSelection((by) => show(query, Math.max(0, Math.min(actions.length - 1, index + by)))),
+    ...bindSelection((by) =>
+      actionsSlot.set({ index: Math.max(0, Math.min(actions.length - 1, index + by)) }),
+    ),
   ])
 }

@@ -5,6 +5,7 @@ import { Screen } from '../../kit/components/screen.tsx'
 import { ChoiceList, SearchField } from '../../kit/components/select-list.tsx'
 import { defineScreen, type OverlayProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { emptyText } from '../../kit/keys/edit-text.ts'
 import { formatKeys, getKeys, getUnavailableReason } from '../../kit/keys/keymap.ts'
 import { getActionListKeymap, listActions } from './keys.ts'
 import { type ActionsState, actionsSlot } from './state.ts'
@@ -13,13 +14,13 @@ export const actionsScreen = defineScreen(actionsSlot, {
   View: ActionListScreen,
   getKeymap: (list, _, getCoveredKeymap) => getActionListKeymap(list, getCoveredKeymap()),
   opensOn: {
-    actions: (_, { dispatch }) => dispatch(actionsSlot.push({ query: '', index: 0 })),
+    actions: (_, { dispatch }) => dispatch(actionsSlot.push({ query: emptyText, index: 0 })),
   },
 })
 
 function ActionListScreen({ screen: { query, index }, getCoveredKeymap }: OverlayProps<ActionsState>) {
   const { paint, symbols } = useTheme()
-  const actions = listActions(getCoveredKeymap(), query)
+  const actions = listActions(getCoveredKeymap(), query.text)
   const reason = actions[index] && getUnavailableReason(actions[index])
   const items = actions.map((binding) => {
     const key = padEnd(formatKeys(getKeys(binding), symbols), 6)

@@ -1,5 +1,6 @@
 import { formatNumber } from '../../../common/format.ts'
 import { gossipLimits } from '../../../demos/fanout/gossip-run.ts'
+import { type EditableText, editText, emptyText } from '../../kit/keys/edit-text.ts'
 import {
   bind,
   bindPair,
@@ -9,7 +10,14 @@ import {
   unavailable,
   withHelp,
 } from '../../kit/keys/keymap.ts'
-import { appKeys, back, bindTextField, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
+import {
+  appKeys,
+  back,
+  bindTextField,
+  scrolling,
+  scrollPages,
+  type TextFieldKeymap,
+} from '../../kit/keys/shared-bindings.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
 import { type NumberField, parseInput } from './inputs.ts'
 import { type FanoutAction, type FanoutState, fanoutSlot } from './state.ts'
@@ -31,7 +39,7 @@ const calculator: KeyBinding[] = [
   scrollPages,
 ]
 
-const setDraft = (draft: string) => fanoutSlot.set({ draft })
+const setDraft = (draft: EditableText) => fanoutSlot.set({ draft })
 
 export function getFanoutKeymap(fanout: FanoutState): Keymap {
   if (fanout.tab === 'Formulas') return { bindings: [...common, ...scrolling] }
@@ -46,9 +54,10 @@ export function getFanoutKeymap(fanout: FanoutState): Keymap {
       bindings,
       typed: () => ({ kind: 'notice', text: 'Change this input with the left and right arrows.' }),
     }
-  if (draft !== '') return getDraftKeymap(field, draft, fanout.settings.nodes)
+  const editing = getDraftKeymap(field, draft, fanout.settings.nodes)
+  if (draft.text !== '') return editing
   const notANumber: Intent = { kind: 'notice', text: 'Type a number or a formula, then press enter.' }
-  return { bindings, typed: (character) => (/[\w.(-]/.test(character) ? setDraft(character) : notANumber) }
+  return { bindings, typed: (text) => (/^ *[\w.(-]/.test(text) ? editing.typed(text) : notANumber) }
 }
 
 /** Opens a run with the answer's fanout, if the form describes plain gossip. */
@@ -68,13 +77,13 @@ function requestRun({ pending, outcome }: FanoutState) {
   return { kind: 'open-gossip', nodes, fanout, loss } as const
 }
 
-function getDraftKeymap(field: NumberField, draft: string, nodes: number): Keymap {
+function getDraftKeymap(field: NumberField, draft: EditableText, nodes: number): TextFieldKeymap {
   async function applyDraft({ dispatch, notify }: AppStore): Promise<void> {
-    const reading = parseInput(field, draft, nodes)
+    const reading = parseInput(field, draft.text, nodes)
     // A plain number applies before the next key. A formula waits for its parser.
     const input = reading instanceof Promise ? await reading : reading
-    const isQuotable = draft.length <= maxQuoteLength
-    const subject = isQuotable ? `"${draft}"` : 'The formula'
+    const isQuotable = draft.text.length <= maxQuoteLength
+    const subject = isQuotable ? `"${draft.text}"` : 'The formula'
     if (input.kind === 'invalid') return notify(`${subject} is invalid. ${input.reason}`)
     dispatch(send({ kind: 'fanout-apply', field, value: input.value }))
     if (input.equation) notify(isQuotable ? input.equation : `The formula gives ${input.value}.`)
@@ -84,15 +93,18 @@ function getDraftKeymap(field: NumberField, draft: string, nodes: number): Keyma
     kind: 'fanout-accept',
     perform(store) {
       applyDraft(store).catch((error) => store.notify(formatError(error)))
-      store.dispatch(setDraft(''), ...moves.map(send))
+      store.dispatch(setDraft(emptyText), ...moves.map(send))
     },
   })
   return bindTextField(draft, setDraft, [
     bind('open', applyAnd(), 'Apply the number', 'apply'),
-    bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
+    bind('back', setDraft(emptyText), 'Keep the previous value', 'cancel'),
     bindPair('move', (by) => applyAnd({ kind: 'fanout-field', by })),
     bindPair('tab', (by) => applyAnd({ kind: 'fanout-tab', by })),
-    bindPair('step', () => applyAnd()),
+    bindPair('step', (by) => {
+      if (by === -1) return setDraft(editText(draft, 'left'))
+      return draft.cursor === draft.text.length ? applyAnd() : setDraft(editText(draft, 'right'))
+    }),
   ])
 }
 

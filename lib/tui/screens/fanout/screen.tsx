@@ -17,6 +17,7 @@ import { Plot } from '../../kit/components/plot.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
+import { TextField } from '../../kit/components/text-field.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { createFanoutCalculator } from './effects.ts'
@@ -38,7 +39,7 @@ type TabProps = { fanout: FanoutState; results: FanoutResults | undefined; place
 
 /** While a number is being typed, the last outcome belongs to a value that's no longer on the screen. */
 function selectAnswer({ draft, outcome, pending }: FanoutState): Omit<TabProps, 'fanout'> {
-  if (draft !== '') return { results: undefined, placeholder: 'Press enter to calculate.' }
+  if (draft.text !== '') return { results: undefined, placeholder: 'Press enter to calculate.' }
   return {
     results: outcome?.kind === 'solved' ? outcome.results : undefined,
     placeholder: outcome?.kind === 'error' && !pending ? outcome.message : 'Calculating...',
@@ -168,7 +169,7 @@ function SmallCalculator({ fanout, results, placeholder }: TabProps) {
 /** The previous answer stays during a calculation, so that the layout doesn't jump on every key. */
 function AnswerPane({ fanout: { pending, draft }, results, placeholder, note }: TabProps & { note: string }) {
   const { paint } = useTheme()
-  const isUndecided = pending || draft !== '' || results?.isTooClose
+  const isUndecided = pending || draft.text !== '' || results?.isTooClose
   const verdictColor = results?.isMet ? 'good' : 'bad'
   const color = isUndecided ? 'strong' : verdictColor
   return (
@@ -179,8 +180,8 @@ function AnswerPane({ fanout: { pending, draft }, results, placeholder, note }: 
   )
 }
 
-/** How many typed characters fit in a row. A formula takes the label's place, and then scrolls. */
-const draftWidths = { besideLabel: 9, alone: 22 }
+/** A longer formula takes the label's place, and then scrolls. */
+const maxDraftBesideLabel = 9
 
 function InputsPane({ settings, field: selected, draft, maxFields }: FanoutState & { maxFields: number }) {
   const { paint, symbols } = useTheme()
@@ -192,13 +193,18 @@ function InputsPane({ settings, field: selected, draft, maxFields }: FanoutState
     <Pane title={`Inputs${hint} (type a number)`} fitsContent isFocused>
       {fields.slice(first, first + maxFields).map((field) => {
         const isSelected = field === selected
-        const typed = isSelected ? draft.slice(-draftWidths.alone) : ''
-        const label = typed.length > draftWidths.besideLabel ? '' : fieldLabels[field]
-        const value = typed === '' ? formatSetting(settings, field) : `${typed}_`
+        const typedLength = isSelected ? draft.text.length : 0
+        const label = typedLength > maxDraftBesideLabel ? '' : fieldLabels[field]
         return (
           <Box key={field} justifyContent="space-between" aria-state={{ selected: isSelected }}>
             <Text>{isSelected ? paint('title', `${symbols.pointer} ${label}`) : `  ${label}`}</Text>
-            <Text>{paint(isSelected ? 'selected' : 'strong', ` ${value} `)}</Text>
+            {typedLength === 0 ? (
+              <Text>{paint(isSelected ? 'selected' : 'strong', ` ${formatSetting(settings, field)} `)}</Text>
+            ) : (
+              <Box flexGrow={label ? 0 : 1} width={maxDraftBesideLabel + 1} marginLeft={1}>
+                <TextField field={draft} />
+              </Box>
+            )}
           </Box>
         )
       })}

@@ -10,6 +10,7 @@ import {
   maxLatencyInIntervals,
 } from '../../../demos/fanout/time-model.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
+import { type EditableText, emptyText } from '../../kit/keys/edit-text.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { taskSlot } from '../task/state.ts'
@@ -33,7 +34,7 @@ export type FanoutState = {
   settings: FanoutSettings
   field: FanoutField
   /** The text typed into the selected field, until it's applied. */
-  draft: string
+  draft: EditableText
   /** The query being calculated. Until it's done, `outcome` is the previous one. */
   pending: FanoutQuery | undefined
   outcome: FanoutOutcome | undefined
@@ -78,7 +79,7 @@ const defaultSettings: FanoutSettings = {
 
 export function openFanout(taskModel?: TaskModel): FanoutState {
   const settings = { ...defaultSettings, ...taskModel?.settings }
-  const form = { tab: 'Calculator', settings, field: 'nodes', draft: '', taskModel } as const
+  const form = { tab: 'Calculator', settings, field: 'nodes', draft: emptyText, taskModel } as const
   const query = toQuery(settings)
   if (dependsOnTimers(query)) return { ...form, pending: query, outcome: undefined }
   return { ...form, pending: undefined, outcome: { kind: 'solved', results: calculateFanout(query) } }

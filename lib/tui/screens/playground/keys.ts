@@ -1,4 +1,5 @@
 import { listItems } from '../../../render/viewer/viewer-actions.ts'
+import { type EditableText, editText } from '../../kit/keys/edit-text.ts'
 import {
   bind,
   bindAction,
@@ -14,9 +15,9 @@ import {
 import {
   appKeys,
   back,
-  bindErasing,
   bindPlayback,
   bindSelection,
+  bindTextField,
   scrollPages,
   scrollRows,
 } from '../../kit/keys/shared-bindings.ts'
@@ -215,23 +216,17 @@ function getPickerKeymap(play: PlayState, picker: ListPicker): Keymap {
 function getEditorKeymap(editor: RequestEditor): Keymap {
   const body = parseRequest(editor)
   const advice = 'A request must be a JSON object with a string "type".'
-  return {
-    bindings: [
-      bind(
-        'open',
-        body
-          ? send({ kind: 'play-send', body, readsFirst: editor.readsFirst })
-          : { kind: 'notice', text: advice },
-        'Send',
-        'send',
-      ),
-      bindPair('step', (by) => send({ kind: 'play-cursor', by }), 'move'),
-      bindPair('ends', (by) => send({ kind: 'play-cursor', by: by * Infinity })),
-      ...bindErasing(editor.characters.slice(0, editor.cursor).join(''), (kept) =>
-        send({ kind: 'play-erase', from: [...kept].length }),
-      ),
-      cancel,
-    ],
-    typed: (character) => send({ kind: 'play-type', character }),
-  }
+  const setJson = (json: EditableText): Intent => openPicker({ ...editor, json })
+  return bindTextField(editor.json, setJson, [
+    bind(
+      'open',
+      body
+        ? send({ kind: 'play-send', body, readsFirst: editor.readsFirst })
+        : { kind: 'notice', text: advice },
+      'Send',
+      'send',
+    ),
+    bindPair('step', (by) => setJson(editText(editor.json, by === 1 ? 'right' : 'left')), 'move'),
+    cancel,
+  ])
 }

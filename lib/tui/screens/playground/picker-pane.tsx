@@ -1,18 +1,16 @@
-import { Text } from 'ink'
 import { abbreviateLine } from '../../../common/abbreviate.ts'
-import { escapeText } from '../../../common/escape.ts'
 import { measureWidth, sanitize } from '../../../render/format/text.ts'
 import { hasPlaygroundPicture } from '../../../render/pictures/network/picture.ts'
 import { Pane } from '../../kit/components/pane.tsx'
-import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { ChoiceList } from '../../kit/components/select-list.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
+import { TextField } from '../../kit/components/text-field.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { NetworkPane } from '../../kit/panes/network.tsx'
 import type { AppState } from '../../kit/store/state.ts'
 import { getPickerContent } from './choices.ts'
 import { measureSideNetwork, minSideBySideColumns } from './panes.tsx'
-import type { Picker, RequestEditor } from './picker.ts'
+import type { Picker } from './picker.ts'
 import { getSelectedNode, type PlayState } from './state.ts'
 
 type PickerPaneProps = { state: AppState; play: PlayState; picker: Picker }
@@ -23,7 +21,12 @@ const listMargin = 6
 /** If the list clips the selected choice, it's repeated below, because two messages may differ only at the end. */
 export function PickerPane({ state, play, picker }: PickerPaneProps) {
   const { symbols } = useTheme()
-  if (picker.kind === 'editor') return <EditorPane editor={picker} node={getSelectedNode(play)} />
+  if (picker.kind === 'editor')
+    return (
+      <Pane title={`Edit the request for ${getSelectedNode(play)}`} isFocused>
+        <TextField field={picker.json} wraps />
+      </Pane>
+    )
   const { title, caption, choices } = getPickerContent(play, picker)
   const isAboutLinks =
     picker.kind === 'link' ||
@@ -49,19 +52,5 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
         <NetworkPane viewer={play.viewer} width={measureSideNetwork(state.size.columns)} />
       )}
     </>
-  )
-}
-
-function EditorPane({ editor: { characters, cursor }, node }: { editor: RequestEditor; node: string }) {
-  const { paint, symbols } = useTheme()
-  const [before, after] = [characters.slice(0, cursor), characters.slice(cursor)].map((part) =>
-    escapeText(part.join('')),
-  )
-  return (
-    <Pane title={`Edit the request for ${node}`} isFocused>
-      <ScrollView>
-        <Text>{before + paint('title', symbols.axis.vertical) + after}</Text>
-      </ScrollView>
-    </Pane>
   )
 }

@@ -19,7 +19,7 @@ import { createSlot } from '../../kit/store/slot.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { type ChallengeAction, discardVerdict, reduceChallenge, settleChallenge } from './challenge-state.ts'
 import { moveClock, stepClock, stepForward, tickPlayground } from './clock.ts'
-import { type EditorAction, type Picker, reduceEditor } from './picker.ts'
+import type { Picker } from './picker.ts'
 import {
   getActionTime,
   getClock,
@@ -45,7 +45,6 @@ export type PlayAction =
   | { kind: 'play-pause' }
   | { kind: 'play-traffic' | 'play-undo' | 'play-reload' | 'play-pick-message' | 'play-next-message' }
   | { kind: 'play-skip' | 'play-speed' | 'play-node' | 'play-value' | 'play-tab'; by: 1 | -1 }
-  | EditorAction
   | ChallengeAction
 
 const skipMs = 1000
@@ -157,8 +156,6 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     }
     case 'play-tab':
       return { ...play, tab: cycle(listPlayTabs(play), play.tab, action.by) ?? play.tab }
-    default:
-      return { ...play, picker: picker?.kind === 'editor' ? reduceEditor(picker, action) : picker }
   }
 }
 

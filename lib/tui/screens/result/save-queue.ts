@@ -10,7 +10,7 @@ import type { TuiGrading } from './effects.ts'
 export function queueSave(task: Task, store: AppStore): void {
   const { dispatch, getState } = store
   const track = trackSlot.find(getState())
-  const isBrowsing = trackSlot.isOnTop(getState()) && track?.query === '' && !track.searching
+  const isBrowsing = trackSlot.isOnTop(getState()) && track?.query.text === '' && !track.searching
   if (isBrowsing && track.saves.length === 0) dispatch(trackSlot.set({ selected: task.number }))
   dispatch(trackSlot.send({ kind: 'track-save-queued', task }))
   announce(task, 'Queued for grading.', store)

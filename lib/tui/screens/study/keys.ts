@@ -1,5 +1,6 @@
 import { localizeCommands } from '../../../course/launcher.ts'
 import { orderForPractice } from '../../../course/study/practice-order.ts'
+import { type EditableText, emptyText } from '../../kit/keys/edit-text.ts'
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
 import { addNextStep, noNextStep } from '../../kit/keys/next-step.ts'
 import {
@@ -28,13 +29,18 @@ const switchTab = bindPair('tab', (by) => send({ kind: 'study-tab', by }), 'sect
 const closeReader: KeyBinding = { ...back, intent: send({ kind: 'study-focus', focus: 'list' }) }
 const clearSearch = bind(
   'back',
-  send({ kind: 'study-search', query: '', focus: 'list' }),
+  send({ kind: 'study-search', query: emptyText, focus: 'list' }),
   'Clear the search',
   'clear',
 )
 
 const common: KeyBinding[] = [
-  bind('search', send({ kind: 'study-search', query: '', focus: 'search' }), 'Search the list', 'search'),
+  bind(
+    'search',
+    send({ kind: 'study-search', query: emptyText, focus: 'search' }),
+    'Search the list',
+    'search',
+  ),
   ...appKeys,
 ]
 
@@ -97,7 +103,7 @@ export function getStudyKeymap(study: StudyState, state: AppState): Keymap {
     const bindings = [...measure, ...watch, ...challenge, browse, close, switchTab, ...common, ...scrolling]
     return addNextStep({ bindings }, findNextStep(study, state))
   }
-  const close = study.query ? clearSearch : back
+  const close = study.query.text ? clearSearch : back
   return {
     bindings: [
       open,
@@ -119,8 +125,9 @@ function findNextStep(study: StudyState, state: AppState): KeyBinding | undefine
   return isRunning ? noNextStep : bindPage('Goal')
 }
 
-function getSearchKeymap(query: string, open: KeyBinding): Keymap {
-  const search = (text: string): Intent => send({ kind: 'study-search', query: text, focus: 'search' })
+function getSearchKeymap(query: EditableText, open: KeyBinding): Keymap {
+  const search = (edited: EditableText): Intent =>
+    send({ kind: 'study-search', query: edited, focus: 'search' })
   const selection = bindSelection((by) => send({ kind: 'study-select', by }))
   return bindTextField(query, search, [open, switchTab, clearSearch, ...selection])
 }

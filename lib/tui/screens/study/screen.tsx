@@ -85,11 +85,13 @@ function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
             {...(isSideBySide && item && { width: '45%' })}
             {...(!isSideBySide && isOpen && { height: 9 })}
           >
-            {(focus === 'search' || query !== '') && (
+            {(focus === 'search' || query.text !== '') && (
               <SearchField query={query} isFocused={focus === 'search'} />
             )}
             {!item && (
-              <Text>{query ? 'No matches. Press esc to clear the search.' : `Task ${task} has none.`}</Text>
+              <Text>
+                {query.text ? 'No matches. Press esc to clear the search.' : `Task ${task} has none.`}
+              </Text>
             )}
             {!isScreenReader && <ItemList study={study} parts={trackSlot.find(state)?.subtracks ?? []} />}
           </Pane>

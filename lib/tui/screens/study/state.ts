@@ -3,6 +3,7 @@ import { hasComparableTasks } from '../../../course/track/task.ts'
 import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
+import { type EditableText, emptyText } from '../../kit/keys/edit-text.ts'
 import type { StudyTexts } from '../../kit/store/services.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import { getDebrief, getReport } from '../run/state.ts'
@@ -34,7 +35,7 @@ export type StudyState = {
   selected: { [Tab in StudyTab]?: StudyItem }
   /** Limits the lists to this task's items. */
   task: string | undefined
-  query: string
+  query: EditableText
   /** A comparison doesn't run until the reader has focus. A question opens the practice screen instead. */
   focus: 'list' | 'search' | 'reader'
   /** Whether another screen opened the reader, so that closing it returns there. */
@@ -52,7 +53,7 @@ export type StudyAction =
   | { kind: 'study-select'; by: number }
   | { kind: 'study-tab'; by: 1 | -1 }
   | { kind: 'study-focus'; focus: StudyState['focus'] }
-  | { kind: 'study-search'; query: string; focus: StudyState['focus'] }
+  | { kind: 'study-search'; query: EditableText; focus: StudyState['focus'] }
   | { kind: 'study-rated'; history: PracticeHistory }
 
 /** Opens on the item that the task's result points to. Otherwise, most tabs keep their selection from `last`. */
@@ -81,7 +82,7 @@ export function openStudy(
     selected,
     // Comparisons span tasks, so their key always lists them all.
     task: tab === 'comparisons' ? undefined : task?.task.number,
-    query: '',
+    query: emptyText,
     focus: isOpenedDirectly ? 'reader' : 'list',
     isOpenedDirectly,
   }
@@ -117,7 +118,7 @@ function reduceStudy(state: StudyState, action: StudyAction): StudyState {
 /** The items that pass the filters, and the selection's index. If it's filtered out, the first item is selected. */
 export function getStudyList({ texts, history, tab, task, query, selected }: StudyState) {
   const items = listItems(texts, tab, history)
-    .filter((item) => (task === undefined || isAboutTask(item, task)) && matchesQuery(item, query))
+    .filter((item) => (task === undefined || isAboutTask(item, task)) && matchesQuery(item, query.text))
     .sort((a, b) => Number(isTopMistake(b)) - Number(isTopMistake(a)))
   const selection = selected[tab] ?? orderForPractice(items.filter(isQuestion), history)[0]
   return { items, index: selection ? Math.max(0, items.indexOf(selection)) : 0 }

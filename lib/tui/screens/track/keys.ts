@@ -1,3 +1,4 @@
+import { type EditableText, emptyText } from '../../kit/keys/edit-text.ts'
 import { bind, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
 import {
   bindChallengeList,
@@ -27,13 +28,13 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
     'Open the task',
     'open',
   )
-  const clear = bind('back', set({ searching: false, query: '' }), 'Clear the search', 'clear search')
+  const clear = bind('back', set({ searching: false, query: emptyText }), 'Clear the search', 'clear search')
   const selection = bindSelection((by) => send({ kind: 'track-select', by }))
-  const search = (query: string) => send({ kind: 'track-search', query })
+  const search = (query: EditableText) => send({ kind: 'track-search', query })
   if (track.searching) return bindTextField(track.query, search, [open, clear, ...selection])
   const bindings = [
     open,
-    ...(track.query === '' ? [] : [{ ...clear, label: 'clear' }]),
+    ...(track.query.text === '' ? [] : [{ ...clear, label: 'clear' }]),
     ...(task ? listClosedTaskBindings(task, state) : []),
     openInterview,
     openCalculator,
@@ -42,7 +43,7 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
     openComparisons,
     bindChallengeList(task),
     ...(task ? [bindPlayground(task)] : []),
-    bind('search', search(''), 'Search the tasks', 'search'),
+    bind('search', search(emptyText), 'Search the tasks', 'search'),
     ...selection,
     ...rootKeys,
   ]

@@ -53,12 +53,13 @@ function TrackScreen({ screen: track, state }: ScreenProps<TrackState>) {
   const progress = isScreenReader
     ? formatTrackSummary(track.entries)
     : formatProgress(track.entries, size.columns >= 64, theme)
-  const title = track.query === '' ? 'Tasks' : `${pluralize(listVisibleEntries(track).length, 'task')} found`
+  const title =
+    track.query.text === '' ? 'Tasks' : `${pluralize(listVisibleEntries(track).length, 'task')} found`
   return (
     <Screen title="Gossip Workbench" status={progress}>
       <Box flexGrow={1} flexDirection={isWide ? 'row' : 'column'}>
         <Pane title={title} isFocused {...(isWide && entry && { width: listWidth })}>
-          {(track.searching || track.query !== '') && (
+          {(track.searching || track.query.text !== '') && (
             <SearchField query={track.query} isFocused={track.searching} />
           )}
           {!entry && <Text>No task's number, title or level matches. Press esc to clear the search.</Text>}

@@ -1,5 +1,6 @@
 import type { Subtrack, Task } from '../../../course/track/task.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../../../render/print/track-text.ts'
+import { type EditableText, emptyText } from '../../kit/keys/edit-text.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import type { LastResult } from './last-result.ts'
@@ -9,7 +10,7 @@ export type TrackState = {
   entries: TrackEntry[]
   /** The selected task's number. */
   selected: string
-  query: string
+  query: EditableText
   /** Whether the search field has focus. */
   searching: boolean
   /** Saves of tasks that aren't open, oldest first. Each stays here until it's graded. */
@@ -22,7 +23,7 @@ export type TrackState = {
 
 export type TrackAction =
   | { kind: 'track-select'; by: number }
-  | { kind: 'track-search'; query: string }
+  | { kind: 'track-search'; query: EditableText }
   | { kind: 'track-task-opened'; number: string }
   | { kind: 'track-save-queued' | 'track-save-dequeued'; task: Task }
 
@@ -41,7 +42,7 @@ function reduceTrack(track: TrackState, action: TrackAction): TrackState {
     case 'track-save-dequeued':
       return { ...track, saves: listOtherSaves(track, action.task) }
     case 'track-task-opened': {
-      const query = track.selected === action.number ? track.query : ''
+      const query = track.selected === action.number ? track.query : emptyText
       return { ...track, selected: action.number, query, searching: false }
     }
   }
@@ -63,7 +64,7 @@ function select(track: TrackState, by: number): TrackState {
 
 /** The tasks that match every word of the query. */
 export function listVisibleEntries({ entries, query }: TrackState): TrackEntry[] {
-  const words = query.toLowerCase().split(/\s+/)
+  const words = query.text.toLowerCase().split(/\s+/)
   return entries.filter(({ task }) => {
     const text =
       `${task.number} ${task.slug} ${task.title} ${task.level} ${task.subtrack.title}`.toLowerCase()
@@ -91,7 +92,7 @@ export function openTrack(subtracks: Subtrack[], entries: TrackEntry[]): TrackSt
     subtracks,
     entries,
     selected: first?.task.number ?? '',
-    query: '',
+    query: emptyText,
     searching: false,
     saves: [],
     buildErrors: {},

@@ -49,7 +49,7 @@ describe('fanout screen', () => {
   ])('ends a typed number at an arrow key: $settings', ({ first, last, settings }) => {
     const { session, press } = startSession({ calculateFanout: () => new Promise(() => {}) })
     press('f', ...first, ...'100', 'down', 'down', ...last, 'right')
-    expect(inspect(session).fanout).toMatchObject({ settings, draft: '' })
+    expect(inspect(session).fanout).toMatchObject({ settings, draft: { text: '' } })
   })
 
   it('takes a formula that starts with a letter, and shows its value', async () => {
@@ -57,7 +57,7 @@ describe('fanout screen', () => {
     press('f', ...Array(7).fill('down'), ...'ceil(log(N))+2', 'enter')
     // ln 25 is 3.2.
     await expect.poll(() => inspect(session).notice, { timeout: 20_000 }).toBe('ceil(log(N))+2 = 6')
-    expect(inspect(session).fanout).toMatchObject({ settings: { fanout: 6 }, draft: '' })
+    expect(inspect(session).fanout).toMatchObject({ settings: { fanout: 6 }, draft: { text: '' } })
   })
 
   it("starts with the open task's model, says how the task differs, and then keeps the learner's changes", async () => {
@@ -154,11 +154,11 @@ describe('fanout screen', () => {
     expect(await press('f', 'down', ...'99', 'enter')).toContain(
       '"99" is invalid. Expected a probability from 0.5 to 0.999999.',
     )
-    expect(inspect(session).fanout?.draft).toBe('')
+    expect(inspect(session).fanout?.draft.text).toBe('')
     await press(...'90%', 'esc')
     expect(inspect(session)).toMatchObject({
       screen: 'fanout',
-      fanout: { draft: '', settings: { target: 0.99 } },
+      fanout: { draft: { text: '' }, settings: { target: 0.99 } },
     })
   })
 

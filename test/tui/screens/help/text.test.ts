@@ -37,7 +37,9 @@ it('explains each glyph of a node, a link or a message once', () => {
 })
 
 it('has room for the glyphs beside any of the keys at 80 columns', () => {
-  const rows = Object.values(keyTable).map((key) => ({
+  // In a text field, ? is text, so the help never lists the editing keys.
+  const { editText: _, ...listed } = keyTable
+  const rows = Object.values(listed).map((key) => ({
     label: formatKeys(key.keys, style.symbols),
     text: key.help,
   }))
