@@ -26,11 +26,13 @@ export function TextField({
   const [ref, { width, height }] = useBoxSize()
   // A wide character can leave the last column of a row empty.
   const columns = wraps ? (width - 1) * height : width
+  const { text, cursor } = field
+  const label = escapeText(text.slice(0, cursor) + theme.symbols.axis.vertical + text.slice(cursor))
   return (
-    <Box ref={ref} flexGrow={1} flexBasis={0} overflow="hidden" aria-label={escapeText(field.text)}>
+    <Box ref={ref} flexGrow={1} flexBasis={0} overflow="hidden" aria-label={label}>
       <Text wrap={wraps ? 'hard' : 'truncate'}>
         {renderVisibleText(field, columns, hasCursor, theme)}
-        {field.text === '' && theme.paint('quiet', placeholder)}
+        {text === '' && theme.paint('quiet', placeholder)}
       </Text>
     </Box>
   )
