@@ -162,6 +162,8 @@ it.each<[string, (string | number)[], string[]]>([
   ['Esc twice in one read', [esc + esc, 100], ['esc', 'esc']],
   ['a key a second after Alt-[', [`${esc}[`, 1000, 'q'], ['q']],
   ['no text from an arrow that came too late', [esc, 300, '[B'], ['esc', 'down']],
+  ['a bracket that was typed after Esc', [esc, 100, 1000, '[', 200, 'q'], ['esc', '[', 'q']],
+  ['no text from an arrow that came late, byte by byte', [esc, 300, '[', 300, 'B'], ['esc', 'down']],
   ['a paste that came too late after its Esc', [esc, 5000, `[200~q${end}`], ['esc', 'paste q']],
   ['a paste with a stall in its start marker', [`${esc}[2`, 5000, `00~q${end}`], ['paste q']],
   ['an end marker split by 500 ms', [`${start}a${esc}[2`, 500, '01~', 'q'], ['paste a', 'q']],

@@ -44,6 +44,7 @@ export function readKeys(
   let unfinished = ''
   /** What `unfinished` was when the wait for the rest ran out. */
   let expired = ''
+  let hasJustExpired = false
   let paste: OpenPaste | undefined
 
   function read(input: string): void {
@@ -59,7 +60,7 @@ export function readKeys(
     deadline.cancel()
     // Alt and its key arrive together, so a key that comes in a later read was typed after Esc.
     if (isEscapes(unfinished) && !/^[[O]/.test(input)) expire()
-    const text = (isLateRest(expired, input) ? expired : unfinished) + input
+    const text = (isLateRest(expired, input, hasJustExpired) ? expired : unfinished) + input
     unfinished = ''
     expired = ''
     for (const { 0: token, index } of text.matchAll(anyToken)) {
@@ -88,6 +89,10 @@ export function readKeys(
   function expire(): void {
     expired = unfinished
     unfinished = ''
+    hasJustExpired = true
+    deadline.set(sequenceWaitMs, () => {
+      hasJustExpired = false
+    })
     report(expired)
   }
 
@@ -140,9 +145,12 @@ function isOneKey(unfinished: string, input: string): boolean {
   return !continuesMarker && input.match(anyToken)?.length === 1
 }
 
-/** However late the rest of a sequence is, it mustn't be typed. Above all, a paste has to be recognized. */
-function isLateRest(expired: string, input: string): boolean {
-  if (isEscapes(expired)) return /^(\[|O.)/.test(input)
+/**
+ * However late the rest of a sequence is, it mustn't be typed. Above all, a paste has to be recognized. But "[" alone is
+ * also a key, which someone may press a while after Esc.
+ */
+function isLateRest(expired: string, input: string, hasJustExpired: boolean): boolean {
+  if (isEscapes(expired)) return /^[[O]./.test(input) || (input === '[' && hasJustExpired)
   return expired !== '' && pasteStart.startsWith((expired + input).slice(0, pasteStart.length))
 }
 
