@@ -138,7 +138,8 @@ function listenForQuit({ interactive, onExit }: CliContext): AbortSignal {
   process.stdin.setRawMode(true).on('data', (keys) => {
     // Raw mode turns Ctrl-C into an ordinary key.
     if (keys.includes('\x03')) process.emit('SIGINT', 'SIGINT')
-    else if (keys.includes('q')) controller.abort()
+    // A paste comes in one read, and may contain a q.
+    else if (/^q+$/.test(String(keys))) controller.abort()
   })
   onExit(() => process.stdin.setRawMode(false).pause())
   return controller.signal
