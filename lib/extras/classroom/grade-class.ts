@@ -224,7 +224,7 @@ function describeRefusal(result: Exclude<WorkerResult, { kind: 'graded' }>, path
         : `Grading ${path} exceeded its ${result.resource} limit of ${result.limit} MB.`
     case 'missing-modules': {
       const modules = result.modules.map((name) => quoteForShell(name)).join(' ')
-      return `${path} needs Go modules that aren't available. If they're public, run \`go mod download ${modules}\` and grade again with a network, so that sum.golang.org can verify them.`
+      return `${path} needs Go modules that aren't available. If they're public, run \`go mod download ${modules}\` and grade again with a network, so that sum.golang.org can verify them. GOPRIVATE, GONOPROXY and GONOSUMDB must not cover them.`
     }
     case 'missing-file': {
       const examples = isGoFile(path) ? ', such as go.mod or go.sum' : ''

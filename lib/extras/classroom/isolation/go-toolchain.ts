@@ -3,7 +3,7 @@ import path from 'node:path'
 import { readGoSettings, wasmTarget } from '../../../runtime/build/go-command.ts'
 import { compileWasm } from '../../../runtime/build/go-compile.ts'
 import type { Isolation, Mounts } from './bubblewrap.ts'
-import { PublicModules } from './public-modules.ts'
+import { PublicModules, readPrivatePatterns } from './public-modules.ts'
 
 /** The variables, read-only folders and modules that a submission's Go build needs. */
 export type GoToolchain = { env: Record<string, string>; mounts: Mounts; modules: PublicModules }
@@ -22,7 +22,7 @@ export async function prepareGoToolchain(tempFolder: string, isolation: Isolatio
   const folder = mkdtempSync(path.join(tempFolder, 'go-'))
   const settings = await readGoSettings(folder)
   const { GOROOT } = settings
-  const modules = new PublicModules(settings, tempFolder)
+  const modules = new PublicModules(settings, await readPrivatePatterns(folder), tempFolder)
   // Without bubblewrap, builds add learners' code to their cache, so an isolated submission must not see that one.
   const GOCACHE = path.join(settings.GOCACHE, `gossip-workbench-${isolation.kind}`)
   const env = {

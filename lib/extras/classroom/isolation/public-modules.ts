@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { attempt } from 'es-toolkit/util'
 import { findModuleRoot } from '../../../runtime/build/go-build.ts'
 import { go } from '../../../runtime/build/go-command.ts'
-import { isWithin, readBounded } from './files.ts'
+import { isWithin, listPrefixes, readBounded } from './files.ts'
 
 const maelstromLibrary = 'github.com/jepsen-io/maelstrom/demo/go'
 const downloadTimeoutMs = 60_000
@@ -18,11 +18,13 @@ type TeacherSettings = Record<'GOCACHE' | 'GOMODCACHE' | 'GOPROXY', string>
 export class PublicModules {
   readonly folder: string
   readonly #teacher: TeacherSettings
+  readonly #privatePatterns: string[]
   readonly #scratch: string
   readonly #additions = new Map<string, Promise<void>>()
 
-  constructor(teacher: TeacherSettings, tempFolder: string) {
+  constructor(teacher: TeacherSettings, privatePatterns: string[], tempFolder: string) {
     this.#teacher = teacher
+    this.#privatePatterns = privatePatterns
     this.folder = path.join(teacher.GOCACHE, 'gossip-workbench-modules')
     mkdirSync(this.folder, { recursive: true })
     this.#scratch = mkdtempSync(path.join(tempFolder, 'modules-'))
@@ -45,7 +47,15 @@ export class PublicModules {
       ),
     )
     for (const module of library === undefined ? downloaded : [library, ...downloaded])
-      await this.#additions.getOrInsertComputed(module, () => this.#add(module))
+      if (!this.#isPrivate(module)) await this.#additions.getOrInsertComputed(module, () => this.#add(module))
+  }
+
+  /** Verifying a module sends its name to the database, so we don't try. As in Go, a pattern covers the paths below it. */
+  #isPrivate(module: string): boolean {
+    const name = module.slice(0, module.indexOf('@'))
+    const isCovered = (prefix: string): boolean =>
+      this.#privatePatterns.some((pattern) => path.posix.matchesGlob(prefix, pattern))
+    return name !== maelstromLibrary && listPrefixes(name).some(isCovered)
   }
 
   async #add(module: string): Promise<void> {
@@ -83,6 +93,12 @@ export class PublicModules {
     }
     await go(['mod', 'download', module], this.#scratch, env, { timeoutMs: downloadTimeoutMs })
   }
+}
+
+/** The teacher's patterns for modules that Go must keep from a proxy or the database, as in "*.example.com". */
+export async function readPrivatePatterns(cwd: string): Promise<string[]> {
+  const lists = await go(['env', 'GOPRIVATE', 'GONOPROXY', 'GONOSUMDB'], cwd, {})
+  return (lists.match(/[^,\s]+/g) ?? []).map((pattern) => pattern.replace(/\/$/, ''))
 }
 
 /** The modules that a go.mod or go.sum names, as in "example.com/lib@v1.0.0". */

@@ -123,11 +123,27 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
     expect(rows.map(({ verdict }) => verdict)).toEqual(Array(4).fill('needs-go'))
     expect(readTree(join(cwd, 'out')).join()).not.toContain('SECRET')
     expect(notes.absent?.replace('absent', 'panic').replace('v1.1.0', 'v1.0.0')).toBe(notes.panic)
-    expect(requests.filter((url) => !url.startsWith('/sumdb/'))).toEqual([])
+    expect(requests).toEqual([])
+  })
+
+  it.for([
+    ['GOPRIVATE', 'y.test,*.test/', false],
+    ['GONOSUMDB', 'x.test/lib', false],
+    ['GONOPROXY', '*', false],
+    ['GOPRIVATE', 'x.test/li,x.test/lib/sub,test', true],
+  ] as const)("with %s=%s, looks up the module's name: %s", async ([name, patterns, isSent]) => {
+    const { requests, sums } = await setUpPrivateModule()
+    setGoEnv({ GOPRIVATE: 'none', GONOSUMDB: 'none', [name]: patterns })
+    const root = createTempDir({ 'go.mod': goMod('require x.test/lib v1.0.0'), 'go.sum': sums })
+    const { modules } = await prepareGoToolchain(createTempDir({}), { kind: 'processes', reason: '' })
+    await modules.addDependencies(join(root, 'main.go'), root)
+    expect(requests.includes('/sumdb/sum.golang.org/lookup/x.test/lib@v1.0.0')).toBe(isSent)
   })
 
   it("mounts no trace of a private module, and no cache that a learner's build writes to", async () => {
     const { sums } = await setUpPrivateModule()
+    // Without a pattern, only the database's answer keeps the module out.
+    setGoEnv({ GOPRIVATE: 'none' })
     const root = createTempDir({ 'go.mod': goMod('require x.test/lib v1.0.0'), 'go.sum': sums })
     const isolated = await prepareGoToolchain(createTempDir({}), { kind: 'bubblewrap', executable: 'bwrap' })
     const shared = await prepareGoToolchain(createTempDir({}), { kind: 'processes', reason: '' })
@@ -195,13 +211,22 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
     expect(await gradePage()).toBe(page)
   })
 
+  it("adds Maelstrom's library even if the teacher calls every module private", async () => {
+    const root = createTempDir({ 'go.mod': readHeavy('go.mod'), 'go.sum': readHeavy('go.sum') })
+    const { GOPROXY } = await readGoSettings(root, {})
+    const teacher = { GOPROXY, GOCACHE: createTempDir({}), GOMODCACHE: createTempDir({}) }
+    const modules = new PublicModules(teacher, ['*'], createTempDir({}))
+    await modules.addDependencies(join(root, 'main.go'), root)
+    expect(globSync(`${maelstrom}@*/node.go`, { cwd: modules.folder })).toHaveLength(1)
+  })
+
   it('adds another public module once the teacher has downloaded it', async () => {
     const module = 'github.com/BurntSushi/toml@v1.3.2'
     const root = createTempDir({ 'go.mod': goMod(), 'go.sum': `${module.replace('@', ' ')} ${hash}\r\n` })
     const { GOPROXY } = await readGoSettings(root, {})
     const teacher = { GOPROXY, GOCACHE: createTempDir({}), GOMODCACHE: join(createTempDir({}), 'a, b') }
     const isAdded = async () => {
-      const modules = new PublicModules(teacher, createTempDir({}))
+      const modules = new PublicModules(teacher, ['github.com/other'], createTempDir({}))
       await modules.addDependencies(join(root, 'main.go'), root)
       return existsSync(join(modules.folder, 'github.com/!burnt!sushi/toml@v1.3.2/decode.go'))
     }
