@@ -36,6 +36,7 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
     assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
     maps,
     attempts: previous?.attempts ?? {},
+    checksums: previous?.checksums,
     hasEarlierGradebook: undefined,
   }
   const manifest = addWorksheets(joined, previous, run)

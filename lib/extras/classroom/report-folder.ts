@@ -201,11 +201,11 @@ export class ReportFolder {
     }
   }
 
-  write(name: string, contents: string): void {
+  write(name: string, contents: string | Buffer): void {
     this.startFile(name, contents).commit()
   }
 
-  startFile(name: string, start: string): PendingFile {
+  startFile(name: string, start: string | Buffer): PendingFile {
     const file = join(this.path, name)
     const temporary = this.#getStagingPath(name)
     this.#change(file, () => writeFileSync(temporary, start))

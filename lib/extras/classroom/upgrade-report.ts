@@ -22,6 +22,8 @@ const attemptFile3 = z.looseObject({
 
 const file4 = z.looseObject({ format: z.literal(`${formatPrefix}4`) })
 
+const worksheets4 = z.object({ worksheets: z.array(z.object({ checksum: z.string().optional() })) })
+
 const versionedFile = z.object({ format: z.string().startsWith(formatPrefix) })
 
 /**
@@ -39,7 +41,9 @@ export function upgradeReportFile(file: unknown, path: string): unknown {
     )
   const saved = file4.safeParse(file).data ?? upgradeFormat3(file)
   if (saved === undefined) return file
-  return { ...saved, format: reportFormat, ...('entries' in saved && { hasEarlierGradebook: true }) }
+  if (!('entries' in saved)) return { ...saved, format: reportFormat }
+  const checksums = worksheets4.safeParse(saved).data?.worksheets.flatMap(({ checksum }) => checksum ?? [])
+  return { ...saved, format: reportFormat, hasEarlierGradebook: true, checksums }
 }
 
 function upgradeFormat3(file: unknown): object | undefined {

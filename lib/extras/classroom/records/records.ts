@@ -116,8 +116,6 @@ const worksheetSchema = z.object({
   /** "Identifier", "Grade" and "Last modified (grade)" in the site's language, if we found them. */
   headings: z.array(z.string()).optional(),
   maxGrade: z.number().optional(),
-  /** The hash of the file that we last wrote for Moodle to import. */
-  checksum: z.string().optional(),
 })
 
 const taskSchema = z.object({
@@ -173,6 +171,8 @@ export const manifestSchema = z.object({
   files: z.array(z.object({ path: z.string(), reason: z.enum(skipReasons), learner: z.string().optional() })),
   /** The names of each `id`'s attempt files when a run last finished, so that a lost file is noticed. */
   attempts: z.record(z.string(), z.array(z.string().regex(attemptFileName))),
+  /** The hashes of the CSV files when a run last finished, apart from the gradebook, so that an edit is noticed. */
+  checksums: z.array(z.string()).optional(),
   isFinished: z.boolean(),
   /** Set by the upgrade if gradebook.csv is from 4.0.0 or earlier. The next run clears it. */
   hasEarlierGradebook: z.literal(true).optional(),

@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import papaparse from 'papaparse'
 import { expect, it } from 'vitest'
@@ -48,6 +48,22 @@ it('gives Canvas the typed grades and IDs, but not a cleared grade', async () =>
   expect(await runClass(cwd, 'week2 --task 1.1')).not.toContain('0.1: cy')
   expect(readRows(cwd, 'canvas-0.1.csv')).toEqual(['bob,,,EX', 'cy,33,,0'])
   expect(readRows(cwd, 'canvas-1.1.csv')).toEqual(['cy,33,,0'])
+})
+
+it('keeps a copy of each edited CSV file, and of no other', async () => {
+  const cwd = createTempDir({ 'week1/ada_1_9_0.1.ts': '', 'late/bob_2_9_notes.pdf': '%PDF' })
+  const readCopies = () => globSync(join(cwd, 'class-report/edited-*')).map((file) => readFileSync(file))
+  await runClass(cwd, 'week1 --task 0.1')
+  await runClass(cwd, 'late --task 0.1')
+  expect(readCopies()).toEqual([])
+  const files = ['canvas-0.1.csv', 'grades.csv', 'attempts.csv', 'skipped.csv']
+  // A spreadsheet may save in a legacy encoding.
+  const edit = Buffer.from('Zoë,7', 'latin1')
+  for (const file of files) writeFileSync(join(cwd, 'class-report', file), edit)
+  const output = await runClass(cwd, 'late --task 0.1')
+  for (const file of files) expect(output).toContain(`${file} may have your edits`)
+  expect(readCopies()).toEqual([edit, edit, edit, edit])
+  expect(readCsv(cwd, 'class-report/grades.csv').map(({ learner }) => learner)).toEqual(['ada', 'bob'])
 })
 
 it('writes the files for Canvas after a merge, and none in a shard', async () => {

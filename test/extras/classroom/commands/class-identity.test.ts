@@ -270,6 +270,6 @@ describe('the file for Moodle to import', () => {
     writeFileSync(join(cwd, 'out/moodle-1-teams.csv'), 'edited')
     const [copy = ''] = /edited-\S+csv/.exec(await grade('teams --task 0.1')) ?? []
     expect(read(cwd, copy)).toBe('edited')
-    expect(await grade('teams --task 0.1')).not.toContain('had changed')
+    expect(await grade('teams --task 0.1')).not.toContain('your edits')
   })
 })

@@ -1,27 +1,24 @@
 // Writes the files that Moodle's "Upload grading worksheet" takes.
-import { hash } from 'node:crypto'
-import { renameSync } from 'node:fs'
-import { join } from 'node:path'
 import { sum } from '../../../../common/collections.ts'
 import { formatList } from '../../../../common/format.ts'
-import { readIfExists, withDiskErrors } from '../../../../course/workspace/disk-error.ts'
 import { defaultPoints, type GradebookRow } from '../../gradebook/gradebook.ts'
 import type { ClassManifest, Worksheet } from '../../records/records.ts'
-import { listMoodleFiles, type ReportFolder } from '../../report-folder.ts'
+import { listMoodleFiles } from '../../report-folder.ts'
 import { byteOrderMark, renderCsv } from '../../text/class-files.ts'
+import type { CsvWriter } from './csv-writer.ts'
 
 const maxNamesShown = 200
 
-/** Writes a file for each worksheet, and returns the manifest with their checksums. */
+/** Writes a file for each worksheet. */
 export function writeMoodleFiles(
-  folder: ReportFolder,
+  csv: CsvWriter,
   manifest: ClassManifest,
   gradebook: GradebookRow[],
   notify: (message: string) => void,
-): ClassManifest {
+): void {
   const files = listMoodleFiles(manifest)
   const emails = new Set(gradebook.map(({ learner }) => learner.entries[0].email))
-  const worksheets = manifest.worksheets?.map((sheet) => {
+  for (const sheet of manifest.worksheets ?? []) {
     const file = files.get(sheet)
     if (file === undefined || sheet.headings === undefined) {
       if (manifest.shard === undefined)
@@ -29,7 +26,7 @@ export function writeMoodleFiles(
           `There is no file to import into Moodle for ${sheet.name}, because its columns "Grade" and ` +
             '"Last modified (grade)" are missing or unreadable. Download it again in English, and upload the result in English too.',
         )
-      return sheet
+      continue
     }
     const { maxPoints, grades } = sumPoints(sheet, manifest, gradebook)
     const { maxGrade = Infinity } = sheet
@@ -57,16 +54,8 @@ export function writeMoodleFiles(
       const grade = grades.get(email)
       return [identifier, grade === undefined || grade > maxGrade ? '' : String(grade), modified]
     })
-    const text = byteOrderMark + renderCsv([sheet.headings, ...rows])
-    const copy = setAsideEdited(folder, file, [sheet.checksum, hash('sha256', text)])
-    if (copy)
-      notify(
-        `${file} had changed, so it's now ${copy}. For a grade to count in the new file, type it into gradebook.csv.`,
-      )
-    folder.write(file, text)
-    return { ...sheet, checksum: hash('sha256', text) }
-  })
-  return { ...manifest, worksheets }
+    csv.write(file, byteOrderMark + renderCsv([sheet.headings, ...rows]))
+  }
 }
 
 /** `grades` are by email address, and lack a learner with any blank. `maxPoints` is undefined until a task is graded. */
@@ -92,20 +81,4 @@ function sumPoints(sheet: Worksheet, { tasks }: ClassManifest, gradebook: Gradeb
     if (email && amounts.every((amount) => amount !== undefined)) grades.set(email, total(amounts))
   }
   return { maxPoints: total(select(tasks).map(({ points = defaultPoints }) => points)), grades }
-}
-
-/** Renames the file unless it has one of our `checksums`, and returns its new name. */
-function setAsideEdited(
-  folder: ReportFolder,
-  file: string,
-  checksums: (string | undefined)[],
-): string | undefined {
-  const path = join(folder.path, file)
-  const bytes = readIfExists(path)
-  if (bytes === undefined) return undefined
-  const checksum = hash('sha256', bytes)
-  if (checksums.includes(checksum)) return undefined
-  const copy = `edited-${checksum.slice(0, 8)}-${file}`
-  withDiskErrors(path, () => renameSync(path, join(folder.path, copy)))
-  return copy
 }

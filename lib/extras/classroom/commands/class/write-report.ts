@@ -31,6 +31,7 @@ import {
   renderGradesRows,
   renderSkippedCsv,
 } from '../../text/class-files.ts'
+import { CsvWriter } from './csv-writer.ts'
 import { writeMoodleFiles } from './moodle-import.ts'
 
 /** Writes the learners' pages and the teacher's summaries from the saved attempts. The output is deterministic. */
@@ -46,7 +47,7 @@ export async function writeClassReport(
   // The teacher may have saved the gradebook while the class was being graded.
   const { typed, notices } = readEdits(folder, manifest)
   folder.saveTypedCells(typed)
-  const { summaries, gradebook, typedGrades, withdrawn } = await writeLearners(
+  const { summaries, gradebook, typedGrades, withdrawn, gradesCsv, attemptsCsv } = await writeLearners(
     folder,
     learners,
     manifest,
@@ -70,10 +71,14 @@ export async function writeClassReport(
     notify(
       `An attempt no longer counts, because its row of --map changed: ${formatList([...withdrawn], 50)}.`,
     )
-  folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
+  const csv = new CsvWriter(folder, manifest, notify)
+  csv.write('grades.csv', gradesCsv)
+  csv.write('attempts.csv', attemptsCsv)
+  csv.write('skipped.csv', renderSkippedCsv(overview.skipped))
   for (const [task, file] of listCanvasFiles(manifest))
-    folder.write(file, renderCanvasCsv(task, manifest.tasks, gradebook))
-  folder.finish(writeMoodleFiles(folder, manifest, gradebook, notify))
+    csv.write(file, renderCanvasCsv(task, manifest.tasks, gradebook))
+  writeMoodleFiles(csv, manifest, gradebook, notify)
+  folder.finish({ ...manifest, checksums: csv.checksums })
   return overview
 }
 
@@ -91,8 +96,8 @@ async function writeLearners(
   const withdrawn = new Set<string>()
   const junit = new JunitStream()
   const junitFile = folder.startFile('junit.xml', junit.renderHeader())
-  const gradesFile = folder.startFile('grades.csv', gradesCsvHeader)
-  const attemptsFile = folder.startFile('attempts.csv', attemptsCsvHeader)
+  let gradesCsv = gradesCsvHeader
+  let attemptsCsv = attemptsCsvHeader
   for (const learner of learners) {
     // Signal handlers run only between turns of the event loop.
     await setImmediate()
@@ -100,21 +105,19 @@ async function writeLearners(
     const history = folder.readHistory(learner, manifest)
     const results = manifest.tasks.map((task) => selectResult(learner, task, history))
     const records = results.map((result) => ({ ...result, learner: learner.name }))
-    attemptsFile.append(renderAttemptsRows(learner.name, history, results))
+    attemptsCsv += renderAttemptsRows(learner.name, history, results)
     for (const { task } of history.withdrawn) withdrawn.add(`${learner.name} (${task})`)
     const row = buildGradebookRow(learner, manifest.tasks, records, typed)
     gradebook.push(row)
     const grades = listTypedGrades(row, manifest.tasks, history.attempts)
     typedGrades.push(...grades)
     folder.write(pageFile(learner.name), renderLearnerPage(learner.name, records, grades))
-    gradesFile.append(renderGradesRows(records))
+    gradesCsv += renderGradesRows(records)
     junitFile.append(junit.renderSuites(buildClassSuites(records)))
     summaries.push(...records.map(summarizeRecord))
   }
   junitFile.append(junit.footer)
   junitFile.overwriteStart(junit.renderHeader())
   junitFile.commit()
-  gradesFile.commit()
-  attemptsFile.commit()
-  return { summaries, gradebook, typedGrades, withdrawn }
+  return { summaries, gradebook, typedGrades, withdrawn, gradesCsv, attemptsCsv }
 }
