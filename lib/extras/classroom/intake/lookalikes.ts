@@ -5,7 +5,7 @@ import type { LearnerEntry } from './moodle.ts'
 
 /**
  * Pairs of gradebook rows that may be one person: their names have the same words, or one adds words to the other.
- * Names prove nothing, so this is only for a warning. Each row is paired with its first match, which bounds the list.
+ * Names prove nothing, so this never merges rows. Each row is paired with its first match, which bounds the list.
  */
 export function listLookalikes(manifest: ClassManifest): string[][] {
   const rows = listLearners(manifest).map((learner) => ({ learner, words: splitName(learner) }))

@@ -94,15 +94,18 @@ export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]
   return byteOrderMark + renderMultilineCsv([columns, ...rows])
 }
 
+/** Empty if we don't know it. In Canvas, a Moodle ID would be another person's. */
+export const getCanvasId = ({ learner: { account }, typedTexts }: GradebookRow): string =>
+  typedTexts.get(headings.id) ?? (account?.platform === 'canvas' ? account.id : '')
+
 /** Canvas takes a blank cell as erasing the grade, so this has one task, and only the learners who have a grade for it. */
 export function renderCanvasCsv(task: ClassTask, tasks: ClassTask[], gradebook: GradebookRow[]): string {
   const { name, id, section } = headings
-  const rows = gradebook.flatMap(({ learner, points, typedGrades, typedTexts }) => {
+  const rows = gradebook.flatMap((row) => {
+    const { learner, points, typedGrades, typedTexts } = row
     const grade = typedGrades.get(task.task)?.value === 'EX' ? 'EX' : points[tasks.indexOf(task)]
     if (grade === undefined) return []
-    // In Canvas, a Moodle ID would be another person's.
-    const canvasId = learner.account?.platform === 'canvas' ? learner.account.id : ''
-    return [[learner.name, typedTexts.get(id) ?? canvasId, typedTexts.get(section) ?? '', String(grade)]]
+    return [[learner.name, getCanvasId(row), typedTexts.get(section) ?? '', String(grade)]]
   })
   return byteOrderMark + renderCsv([[name, id, section, getTaskHeading(task)], ...rows])
 }

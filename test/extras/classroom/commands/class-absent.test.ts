@@ -50,6 +50,16 @@ it('gives Canvas the typed grades and IDs, but not a cleared grade', async () =>
   expect(readRows(cwd, 'canvas-1.1.csv')).toEqual(['cy,33,,0'])
 })
 
+it('gives Canvas a possible namesake only with an ID', async () => {
+  const cwd = createTempDir({ 'in/Ada Lee/.keep': '', 'in/Ada Lee 2/.keep': '', 'in/Bob Ng/.keep': '' })
+  expect(await runClass(cwd, 'in --task 0.1')).toContain('Canvas leave out Ada Lee and Ada Lee 2,')
+  expect(readRows(cwd, 'canvas-0.1.csv')).toEqual(['Bob Ng,,,0'])
+  const file = join(cwd, 'class-report/gradebook.csv')
+  writeFileSync(file, readFileSync(file, 'utf8').replace('Ada Lee 2,,', 'Ada Lee 2,22,'))
+  expect(await runClass(cwd, 'in --task 0.1')).toContain('Canvas leave out Ada Lee,')
+  expect(readRows(cwd, 'canvas-0.1.csv')).toEqual(['Ada Lee 2,22,,0', 'Bob Ng,,,0'])
+})
+
 it('keeps a copy of each edited CSV file, and of no other', async () => {
   const cwd = createTempDir({ 'week1/ada_1_9_0.1.ts': '', 'late/bob_2_9_notes.pdf': '%PDF' })
   const readCopies = () => globSync(join(cwd, 'class-report/edited-*')).map((file) => readFileSync(file))

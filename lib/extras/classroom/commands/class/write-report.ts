@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import { partition } from 'es-toolkit/array'
 import { formatList } from '../../../../common/format.ts'
 import { readIfExists } from '../../../../course/workspace/disk-error.ts'
 import { JunitStream } from '../../../../render/reporters/junit.ts'
@@ -16,6 +17,7 @@ import { selectResult } from '../../gradebook/policy.ts'
 import type { TypedCells } from '../../gradebook/typed-cells.ts'
 import { listTypedGrades } from '../../gradebook/typed-grades.ts'
 import { type ClassLearner, listLearners } from '../../intake/learners.ts'
+import { listLookalikes } from '../../intake/lookalikes.ts'
 import { renderClassPage, renderResultsPage } from '../../pages/class-page.tsx'
 import { renderLearnerPage } from '../../pages/learner-page.tsx'
 import { readEdits } from '../../read-edits.ts'
@@ -24,6 +26,7 @@ import { listCanvasFiles, listResultsPages, pageFile, type ReportFolder } from '
 import {
   attemptsCsvHeader,
   buildClassSuites,
+  getCanvasId,
   gradesCsvHeader,
   renderAttemptsRows,
   renderCanvasCsv,
@@ -75,11 +78,33 @@ export async function writeClassReport(
   csv.write('grades.csv', gradesCsv)
   csv.write('attempts.csv', attemptsCsv)
   csv.write('skipped.csv', renderSkippedCsv(overview.skipped))
-  for (const [task, file] of listCanvasFiles(manifest))
-    csv.write(file, renderCanvasCsv(task, manifest.tasks, gradebook))
+  writeCanvasFiles(csv, manifest, gradebook, notify)
   writeMoodleFiles(csv, manifest, gradebook, notify)
   folder.finish({ ...manifest, checksums: csv.checksums })
   return overview
+}
+
+/** Canvas gives a row without an ID to the first student with that name, so a possible namesake's row needs one. */
+function writeCanvasFiles(
+  csv: CsvWriter,
+  manifest: ClassManifest,
+  gradebook: GradebookRow[],
+  notify: (message: string) => void,
+): void {
+  const files = listCanvasFiles(manifest)
+  if (files.size === 0) return
+  const lookalikes = new Set(listLookalikes(manifest).flat())
+  const [unclear, clear] = partition(
+    gradebook,
+    (row) => lookalikes.has(row.learner.name) && getCanvasId(row) === '',
+  )
+  for (const [task, file] of files) csv.write(file, renderCanvasCsv(task, manifest.tasks, clear))
+  const names = unclear.map(({ learner }) => learner.name)
+  if (names.length > 0)
+    notify(
+      `The files for Canvas leave out ${formatList(names, 20)}, because Canvas could confuse their names. ` +
+        `To include them, type their IDs into ${gradebookFile}, and run the command again.`,
+    )
 }
 
 /** Writes the files that need whole records. A large class's records don't fit in memory, so it reads one learner at a time. */
