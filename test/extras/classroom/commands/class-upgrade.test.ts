@@ -145,6 +145,11 @@ describe('a report from 4.0.0', () => {
   })
 })
 
+it('still recognizes the files that 4.0.0 wrote for Moodle', () => {
+  const saved = { format: 'gossip-workbench-class/4', entries: [], worksheets: [{ checksum: 'a1' }, {}] }
+  expect(upgradeReportFile(saved, 'class.json')).toMatchObject({ checksums: ['a1'] })
+})
+
 it('keeps the practice-seed pass that 1.0.0 counted over a failure from another folder', async () => {
   // 1.0.0 graded one program from `in` with the default seed, and from `late` with seed 7.
   const cwd = copyRelease('1.0.0', { 'late/bob/0.1.ts': '' })
