@@ -169,11 +169,25 @@ it.each<[string, (string | number)[], string[]]>([
   ['an end marker split by 500 ms', [`${start}a${esc}[2`, 500, '01~', 'q'], ['paste a', 'q']],
   ['an end marker split by 5 s', [`${start}a${esc}[2`, 5000, '0', '1', '~', 'jk'], ['paste a', 'j', 'k']],
   ['a paste that stalls', [`${start}a`, 5000, 'qq', 'q', end, 'j'], ['paste a', 'paste qqq', 'j']],
-  ['keys after a paste with no end', [`${start}abc`, 1000, 'j', 'kk'], ['paste abc', 'j', 'k', 'k']],
-  ['an arrow that is pressed until it works', [`${start}a`, 600, down, 400, down], ['paste a', 'down']],
+  ['keys after a paste with no end', [`${start}abc`, 1000, 'j', 200, 'kk'], ['paste abc', 'j', 'k', 'k']],
+  ['an arrow that is pressed until it works', [`${start}a`, 600, down, 400, down, 200], ['paste a', 'down']],
   ['Ctrl-C in a paste with no end', [`${start}a`, 500, '\u0003', 400, '\u0003', 100], ['ctrl-c']],
   ['Ctrl-C and more in a paste with no end', [`${start}a\u0003`, 'x', 1000], ['ctrl-c']],
-  ['Ctrl-C after a paste with no end', [`${start}a`, 1000, '\u0003'], ['paste a', 'ctrl-c']],
+  ['Ctrl-C after a paste with no end', [`${start}a`, 1000, '\u0003', 200], ['paste a', 'ctrl-c']],
+  [
+    'a paste that resumes with one byte',
+    [`${start}a`, 1300, 'q', 20, `uit${end}`],
+    ['paste a', 'paste quit'],
+  ],
+  [
+    'the end of a paste that was given up',
+    [`${start}a`, 1000, 'j', 200, `qq${end}`],
+    ['paste a', 'j', 'paste qq'],
+  ],
+  ['a paste whose start was missed', [esc, 100, 800, '[', 30, `200~q${end}`], ['esc', '[', 'paste 200~q']],
+  ['a key that is pressed until it works', [`${start}a`, 500, 'j', 400, 100, 'j', 200], ['paste aj', 'j']],
+  ['Ctrl-C, however many keys follow', [`${start}a`, 200, '\u0003', 400, 'q', 300, 100], ['ctrl-c']],
+  ['Ctrl-C and a key in one read', [`${start}a`, 200, '\u0003q', 1000], ['ctrl-c']],
   ['pasted Ctrl-C as text', [`${start}a\u0003`, 500, end, 5000], ['paste a\u0003']],
 ])('reads %s', async (_, steps, reported) => {
   expect(await listen()(...steps)).toEqual(reported)

@@ -7,6 +7,8 @@ const escapeWaitMs = 100
 const sequenceWaitMs = 500
 /** A paste whose end marker is lost holds the keyboard for this long. */
 const pasteWaitMs = 1000
+/** A key with this much silence on both sides came from a person, and not from the rest of a paste. */
+const pauseMs = 200
 
 const esc = '\x1b'
 const pasteStart = '\x1b[200~'
@@ -23,9 +25,12 @@ const unfinishedSequence = /^\x1b+(?:[[O]\[?[0-?]*[ -#%-/]*|[\]P]\P{Cc}*|[()])?$
 
 type OpenPaste = {
   text: string
-  /** The wait for the end marker has run out, so the next read may be a key. */
+  /** The wait for the end marker has run out, so a key between two pauses ends the paste. */
   isStalled: boolean
-  /** A read ended with Ctrl-C. If the end marker doesn't follow, it was typed, not pasted. */
+  isPaused: boolean
+  /** A key that followed a pause. It's held until we know whether another pause follows. */
+  heldKey: string
+  /** It contains Ctrl-C. If the end marker doesn't follow, that was typed, not pasted. */
   isInterrupted: boolean
 }
 
@@ -40,6 +45,7 @@ export function readKeys(
   onPaste: (text: string) => void,
 ): () => void {
   const deadline = createDeadline()
+  const pause = createDeadline()
   /** The end of the last read, if the next read may complete it. */
   let unfinished = ''
   /** What `unfinished` was when the wait for the rest ran out. */
@@ -48,11 +54,13 @@ export function readKeys(
   let paste: OpenPaste | undefined
 
   function read(input: string): void {
-    if (paste?.isStalled && isOneKey(unfinished, input)) {
-      paste = undefined
-      unfinished = ''
-    }
     for (let rest = input; rest !== '';) rest = paste ? readPaste(paste, rest) : readTyped(rest)
+  }
+
+  function openPaste(): void {
+    paste = { text: '', isStalled: false, isPaused: false, heldKey: '', isInterrupted: false }
+    deadline.set(pasteWaitMs, stallPaste)
+    pause.set(pauseMs, notePause)
   }
 
   /** Returns the input that follows a paste's start marker. */
@@ -63,11 +71,15 @@ export function readKeys(
     const text = (isLateRest(expired, input, hasJustExpired) ? expired : unfinished) + input
     unfinished = ''
     expired = ''
+    // We gave up on this paste, or missed its start.
+    if (text.split(pasteStart, 1)[0]?.includes(pasteEnd)) {
+      openPaste()
+      return text
+    }
     for (const { 0: token, index } of text.matchAll(anyToken)) {
       const end = index + token.length
       if (token.endsWith(pasteStart)) {
-        paste = { text: '', isStalled: false, isInterrupted: false }
-        deadline.set(pasteWaitMs, stallPaste)
+        openPaste()
         return text.slice(end)
       }
       if (end === text.length && unfinishedSequence.test(token)) unfinished = token
@@ -96,32 +108,58 @@ export function readKeys(
     report(expired)
   }
 
-  /** Returns the input that follows the end marker. */
+  /** Returns the input that follows the end marker. Someone who keeps pressing keys doesn't prolong the wait for it. */
   function readPaste(open: OpenPaste, input: string): string {
+    const mayBeTyped = open.isPaused && isOneKey(unfinished, input)
+    const text = open.heldKey + input
+    open.isPaused = false
+    open.heldKey = mayBeTyped ? input : ''
+    pause.set(pauseMs, notePause)
+    if (mayBeTyped) return ''
+    open.isStalled = false
+    deadline.set(pasteWaitMs, stallPaste)
+    return addToPaste(open, text)
+  }
+
+  function addToPaste(open: OpenPaste, input: string): string {
     const text = unfinished + input
     const end = text.indexOf(pasteEnd)
     if (end !== -1) {
-      deadline.cancel()
-      paste = undefined
-      unfinished = ''
+      closePaste()
       reportPaste(open.text + text.slice(0, end))
       return text.slice(end + pasteEnd.length)
     }
     const tail = text.slice(text.lastIndexOf(esc))
     unfinished = pasteEnd.startsWith(tail) ? tail : ''
     open.text += text.slice(0, text.length - unfinished.length)
-    open.isInterrupted ||= input.endsWith('\x03')
-    // Someone who keeps pressing an arrow, Esc or Ctrl-C mustn't prolong the wait.
-    const isWayOut = /^[\x1b\x03]/.test(input) && nameKey(input) !== undefined
-    if (open.isStalled || !isWayOut) deadline.set(pasteWaitMs, stallPaste)
-    open.isStalled = false
+    open.isInterrupted ||= input.includes('\x03')
     return ''
   }
 
+  function notePause(): void {
+    if (paste === undefined) return
+    const { heldKey, isStalled } = paste
+    paste.isPaused = true
+    paste.heldKey = ''
+    if (heldKey === '') return
+    if (!isStalled) return void addToPaste(paste, heldKey)
+    closePaste()
+    read(heldKey)
+  }
+
   function stallPaste(): void {
-    if (paste?.isInterrupted) onKey('ctrl-c')
-    else reportPaste(paste?.text ?? '')
-    paste = { text: '', isStalled: true, isInterrupted: false }
+    if (paste === undefined) return
+    const { text, isInterrupted } = paste
+    paste = { ...paste, text: '', isStalled: true, isInterrupted: false }
+    if (isInterrupted) onKey('ctrl-c')
+    else reportPaste(text)
+  }
+
+  function closePaste(): void {
+    deadline.cancel()
+    pause.cancel()
+    paste = undefined
+    unfinished = ''
   }
 
   function reportPaste(pasted: string): void {
@@ -133,21 +171,22 @@ export function readKeys(
   stdin.on('data', read)
   return () => {
     stdin.off('data', read)
-    deadline.cancel()
+    closePaste()
   }
 }
 
 const isEscapes = (text: string): boolean => /^\x1b+$/.test(text)
 
-/** After a stall, the rest of a paste arrives in bulk, or continues its end marker. A person types one key at a time. */
+/** The rest of a paste arrives in bulk, or continues its end marker. A person types one key at a time. */
 function isOneKey(unfinished: string, input: string): boolean {
   const continuesMarker = unfinished !== '' && pasteEnd.startsWith(unfinished + input)
-  return !continuesMarker && input.match(anyToken)?.length === 1
+  // No key binding is outside ASCII, and such a character can take several reads.
+  return !continuesMarker && /^\p{ASCII}+$/u.test(input) && input.match(anyToken)?.length === 1
 }
 
 /**
- * However late the rest of a sequence is, it mustn't be typed. Above all, a paste has to be recognized. But "[" alone is
- * also a key, which someone may press a while after Esc.
+ * Whether `input` continues an Esc or a paste's start marker that we gave up on. "[" alone is also a key, which someone
+ * may press a while after Esc.
  */
 function isLateRest(expired: string, input: string, hasJustExpired: boolean): boolean {
   if (isEscapes(expired)) return /^[[O]./.test(input) || (input === '[' && hasJustExpired)
