@@ -118,7 +118,7 @@ export function createInput(
   /** Types into the focused text field. Pasted text never triggers key bindings. */
   function paste(pasted: string): void {
     events.emit('input')
-    const text = pasted.replace(/\p{Cc}/gu, '')
+    const text = pasted.replace(/(?<=\S)[\t\r\n]+(?=\S)/g, ' ').replace(/\p{Cc}/gu, '')
     if (text === '') return
     const { typed } = getKeymap(getState())
     notify(typed ? '' : 'Pasted text does nothing here.')

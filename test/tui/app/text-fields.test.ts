@@ -78,3 +78,10 @@ it('accepts a number on the right arrow only at its end', () => {
   press('right')
   expect(inspect(session).fanout?.settings.nodes).toBe(120)
 })
+
+it('keeps the words of a pasted line apart, and tells a screen reader where the cursor is', async () => {
+  const { session, press } = await renderApp({}, undefined, true)
+  await press('/')
+  session.paste('flat\ntree\n')
+  expect(await press('left')).toMatch(/Search: +flat tre\|e\b/)
+})

@@ -44,8 +44,8 @@ type SearchFieldProps = { prompt?: string; query: EditableText; isFocused: boole
 export function SearchField({ prompt = '/', query, isFocused }: SearchFieldProps) {
   const { paint } = useTheme()
   return (
-    <Box flexShrink={0} columnGap={1} aria-label={`Search: ${query.text}`}>
-      <Text>{paint('title', prompt)}</Text>
+    <Box flexShrink={0} columnGap={1}>
+      <Text aria-label="Search:">{paint('title', prompt)}</Text>
       <TextField field={query} hasCursor={isFocused} placeholder=" type to filter" />
     </Box>
   )
