@@ -55,6 +55,6 @@ it('points to the comparison on a finished track, without running it', async () 
   for (const { number } of track.tasks) attempt(number, 'passed')
   // Running a program would print progress on stderr at this interval.
   const output = await status({ WORKBENCH_PROGRESS_SECONDS: '0.001' })
-  expect(output).toMatch(/hints seen\n\n✓ You passed all 19 tasks.*Where to go next/s)
+  expect(output).toMatch(/✓ 4\.5 [^\n]+\n\n✓ You passed all 19 tasks.*Where to go next/s)
   expect(output).toMatch(/\nCompare your designs: npx workbench compare --mine\n$/)
 })

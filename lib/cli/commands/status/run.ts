@@ -36,7 +36,8 @@ export async function run({ context }: Invocation): Promise<number> {
     status !== 'new' || learner.progress.has(task.number)
   function printEntry(entry: TrackEntry): void {
     print(renderTaskLine(entry, style))
-    if (entry !== next && !isTouched(entry)) return
+    // A finished track has its own summary.
+    if (next === undefined || (entry !== next && !isTouched(entry))) return
     for (const line of describeProgress(entry, learner, context))
       print(...wrapIndented('      ', line, style.width))
   }
