@@ -1,3 +1,4 @@
+import { attempt } from 'es-toolkit/util'
 import { z } from 'zod'
 import { UserError } from '../../common/user-error.ts'
 import { findClassroomPrefix } from './intake/export-names.ts'
@@ -24,6 +25,17 @@ const file4 = z.looseObject({ format: z.literal(`${formatPrefix}4`) })
 
 const worksheets4 = z.object({ worksheets: z.array(z.object({ checksum: z.string().optional() })) })
 
+const gradedAttempt4 = z.looseObject({
+  attempt: z.looseObject({ outcome: z.looseObject({ section: z.string() }) }),
+})
+
+const playerData4 = z.looseObject({
+  history: z.looseObject({
+    nodes: z.array(z.string()),
+    rows: z.array(z.looseObject({ cells: z.array(z.array(z.string())), wrongNodes: z.array(z.string()) })),
+  }),
+})
+
 const versionedFile = z.object({ format: z.string().startsWith(formatPrefix) })
 
 /**
@@ -41,9 +53,29 @@ export function upgradeReportFile(file: unknown, path: string): unknown {
     )
   const saved = file4.safeParse(file).data ?? upgradeFormat3(file)
   if (saved === undefined) return file
-  if (!('entries' in saved)) return { ...saved, format: reportFormat }
+  if (!('entries' in saved)) return { ...upgradeHistory(saved), format: reportFormat }
   const checksums = worksheets4.safeParse(saved).data?.worksheets.flatMap(({ checksum }) => checksum ?? [])
   return { ...saved, format: reportFormat, hasEarlierGradebook: true, checksums }
+}
+
+/** The player's history had plain strings in its cells, and marked a whole cell as wrong. */
+function upgradeHistory(file: object): object {
+  const saved = gradedAttempt4.safeParse(file).data
+  if (saved === undefined) return file
+  const { outcome } = saved.attempt
+  // The data has no "<", because it was escaped.
+  outcome.section = outcome.section.replace(/(?<=<script type="application\/json">)[^<]+/, (json) => {
+    const run = playerData4.safeParse(attempt(() => JSON.parse(json))[1]).data
+    if (run === undefined) return json
+    const rows = run.history.rows.map(({ cells, wrongNodes, ...row }) => ({
+      ...row,
+      cells: run.history.nodes.map((node, column) => [
+        { text: cells[column]?.join(', ') ?? '', hasCross: wrongNodes.includes(node) },
+      ]),
+    }))
+    return JSON.stringify({ ...run, history: { ...run.history, rows } }).replaceAll('<', '\\u003c')
+  })
+  return saved
 }
 
 function upgradeFormat3(file: unknown): object | undefined {

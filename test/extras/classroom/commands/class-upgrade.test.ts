@@ -35,6 +35,13 @@ const readTable = (...path: string[]) =>
   )
 const tables = ['gradebook.csv', 'grades.csv', 'attempts.csv']
 
+/** The upgrade converts the cells in the player's history, which class-upgrade.slow.test.ts reads in a browser. */
+const omitHistoryCells = (html: string) =>
+  html.replace(/(?<=<script type="application\/json">)[^<]+/g, (json) => {
+    const { history, ...run } = JSON.parse(json)
+    return JSON.stringify([run, history?.rows.map(({ caption }: { caption: string }) => caption)])
+  })
+
 /** Asserts that the learners' pages in `report` have each section that `original` saved, but not the seed. */
 function expectSections(report: string, original: string, count: number) {
   const graded = listAttemptFiles(original)
@@ -47,7 +54,7 @@ function expectSections(report: string, original: string, count: number) {
     const parts = outcome.section
       .replace('"failure":[],', '')
       .split(/, seed \d+|<p class="aside">Replay.*?<\/p>/)
-    expect(page).toContain(parts.join(''))
+    expect(omitHistoryCells(page)).toContain(omitHistoryCells(parts.join('')))
   }
 }
 
