@@ -35,6 +35,15 @@ it('keeps class reports independent of the machine', async () => {
   expect(text).not.toContain('workbench.js')
 })
 
+it("keeps the installation's path out of a page", async () => {
+  const cwd = createTempDir(files)
+  const args = ['report', '1.1-ring-of-6-s1001', '--file', Object.keys(files)[0] as string, '--out', 'a.html']
+  await spawnWorkbench(args, { cwd, env })
+  const page = readFileSync(join(cwd, 'a.html'), 'utf8')
+  expect(page).toContain('npx workbench mistakes no-dedup')
+  expect(page).not.toContain('workbench.js')
+})
+
 const awkward = "ada's $HOME (1)"
 
 it.skipIf(isWindows).each([

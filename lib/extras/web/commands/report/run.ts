@@ -4,6 +4,7 @@ import { withStatus } from '../../../../cli/printing/with-status.ts'
 import { openSandbox } from '../../../../cli/programs/open-sandbox.ts'
 import { resolveRun } from '../../../../cli/programs/resolve-run.ts'
 import { UserError } from '../../../../common/user-error.ts'
+import { withDefaultLauncher } from '../../../../course/launcher.ts'
 import { allTasks, loadTrack } from '../../../../course/track/load.ts'
 import { resolveTask } from '../../../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../../../course/workspace/learner.ts'
@@ -25,11 +26,12 @@ export async function run(invocation: ReportInvocation): Promise<number> {
     throw new UserError('no-page', `--out must end in .html, but got "${out}".`)
   const { report, featuredRun, bundle } = await loadResult(invocation)
   const task = resolveTask(report.task, context)
-  // A page can be shared, so its commands name the program as the terminal does.
+  // A page can be shared, so it has neither the program's absolute path nor the installation's.
   const shared = { ...report, file: formatPath(report.file, context.cwd) }
-  const html = renderReportPage(`${report.task} ${task.title}`, [
+  const section = withDefaultLauncher(() =>
     renderReportSection({ report: shared, featuredRun, bundle, fileArg: options.file }),
-  ])
+  )
+  const html = renderReportPage(`${report.task} ${task.title}`, [section])
   if (options.file === undefined)
     announceProgram({ task, file: report.file, workspace: requireWorkspace(context) }, context)
   const file = resolve(context.cwd, out ?? `${getRunId(args) ?? report.task}.html`)
