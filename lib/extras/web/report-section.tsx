@@ -41,7 +41,9 @@ export function renderReportSection({
   const check = crash ?? findLeadingCheck(input.report)
   const reported = bundle && isShipped(bundle.file) ? undefined : input.report.explanation
   const explanation = reported ?? (trace && explainReport(input.report, trace))
-  const steps = explanation?.events.map(toPageStep) ?? (crash ? [toCrashStep(crash, report)] : [])
+  const steps =
+    explanation?.events.map((event) => toPageStep(event, trace)) ??
+    (crash ? [toCrashStep(crash, report)] : [])
   const run = trace && buildRunData({ viewer: createViewer(trace, check, { explanation }), steps, bundle })
   const [source] = run ? [] : sanitizeData(listPageSources(bundle, []))
   return renderToString(
@@ -66,10 +68,18 @@ function explainReport(report: Report, trace: Trace): Explanation | undefined {
   return explainFailure(check, new Run(trace), { diagnosis })
 }
 
-function toPageStep({ at, text, node, arrow, calls }: ExplainedEvent): PageStep {
+function toPageStep(
+  { at, text, eventId, node, arrow, calls }: ExplainedEvent,
+  trace: Trace | undefined,
+): PageStep {
+  // The player's lists show a message when it arrives.
+  const arrival = trace?.events.find(
+    (event) => event.kind === 'deliver' && event.cause === eventId && event.at === at,
+  )
   return {
     at,
     text,
+    eventId: arrival?.id ?? eventId,
     node,
     focus: arrow && { from: arrow.from, to: arrow.to },
     source: calls?.[0]?.keyLine,

@@ -11,7 +11,9 @@ const harness = await setUpHarness()
 
 it('marks only the sibling that should be gone', async () => {
   const { viewer } = await explainProgram(harness, '4.4-one-clock-per-key')
-  const page = renderToStaticMarkup(createElement(HistoryTable, { history: buildPageHistory(viewer), at: 0 }))
+  const page = renderToStaticMarkup(
+    createElement(HistoryTable, { history: buildPageHistory(viewer), current: 0 }),
+  )
   expect(page.match(/class="bad">[^<]*/g)).toEqual(['class="bad">eggs {c1:1} ✗'])
 })
 

@@ -29,15 +29,18 @@ const unwrapped = { width: Number.MAX_SAFE_INTEGER, paint: paintPlain, symbols: 
 export function buildPageHistory(viewer: RunViewerState): PageHistory {
   const history = buildViewerHistory(viewer, pageColumns)
   const { nodes } = history
-  const rows = zip(history.rows, listRowTexts(history, unicodeSymbols)).map(([{ at, cutBefore }, text]) => ({
-    time: text.time,
-    isBlamed: text.isBlamed,
-    omission: text.omission,
-    cells: text.cells,
-    caption: joinPhrases([...text.captions, ...text.errors]),
-    at,
-    cutBefore,
-  }))
+  const rows = zip(history.rows, listRowTexts(history, unicodeSymbols)).map(
+    ([{ at, eventId, cutBefore }, text]) => ({
+      time: text.time,
+      isBlamed: text.isBlamed,
+      omission: text.omission,
+      cells: text.cells,
+      caption: joinPhrases([...text.captions, ...text.errors]),
+      at,
+      id: eventId,
+      cutBefore,
+    }),
+  )
   // The page draws a partition as a dashed line.
   const symbols = { ...unicodeSymbols, network: { ...unicodeSymbols.network, partition: unicodeSymbols.gap } }
   const [failure] = renderFailureHeadline(viewer, unwrapped)

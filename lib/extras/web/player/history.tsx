@@ -4,9 +4,8 @@ import type { PageHistory } from './run-data.ts'
 import { Legend } from './states.tsx'
 
 /** Every row, with the clock's own highlighted. */
-export function HistoryTable({ history, at }: { history: PageHistory; at: number }) {
+export function HistoryTable({ history, current }: { history: PageHistory; current: number }) {
   const { nodes, failure, subject, rows, legend } = history
-  const current = rows.findLastIndex((row) => row.at <= at)
   const renderNote = (text: string | undefined, className: string) =>
     text && (
       <tr>

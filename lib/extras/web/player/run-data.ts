@@ -48,6 +48,7 @@ export type PlayerClock = { at: number; step?: number | undefined }
 export type PageStep = {
   at: number
   text?: string | undefined
+  eventId?: number | undefined
   node?: string | undefined
   /** The highlighted link. */
   focus?: { from: string; to: string } | undefined
@@ -81,6 +82,8 @@ export type PageHistory = {
   subject: string | undefined
   rows: (Pick<RowText, 'time' | 'isBlamed' | 'omission' | 'cells'> & {
     at: number
+    /** The event that the row is about, as in `PageEvent`. */
+    id?: number | undefined
     caption: string
     cutBefore: string[]
   })[]

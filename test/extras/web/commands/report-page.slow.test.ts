@@ -79,6 +79,16 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(await page.locator('.network .packet.bad').count()).toBe(1)
   })
 
+  it('each of two steps at one instant has its own row of the table', async () => {
+    const cwd = createTempDir({ 'mine.ts': readProgram('1.2-own-root.ts') })
+    await runWorkbench('report 1.2-generated-s1006-min --file mine.ts --out a.html', { cwd })
+    const { page } = await open(join(cwd, 'a.html'))
+    const readRow = () => page.locator('.history [aria-current]').textContent()
+    await expect.poll(readRow).toContain('n1 sent n3 a redundant copy')
+    await page.getByRole('button', { name: 'Next step' }).click()
+    await expect.poll(readRow).toContain('n3 sends 1111 to n1')
+  })
+
   it('the player and the explanation stay on the same event, and the buttons stay in place', async () => {
     await runWorkbench('report 2.4-same-size-s1001-min --file stale.ts --out stale.html', { cwd })
     const { page, problems } = await open(join(cwd, 'stale.html'), { viewport: { width: 390, height: 800 } })
