@@ -25,7 +25,7 @@ const functionKeys = [
  * that were reported.
  */
 function listen() {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
   onTestFinished(() => void vi.useRealTimers())
   const reported: string[] = []
   const stdin = new PassThrough()
@@ -151,6 +151,9 @@ it.each([
 const start = `${esc}[200~`
 const end = `${esc}[201~`
 const down = `${esc}[B`
+const spaced = (keys: Iterable<string>, gapMs: number) => [...keys].flatMap((key) => [gapMs, key])
+/** A key that repeats for a little over a second. */
+const held = (key: string) => spaced(Array(34).fill(key), 30)
 
 it.each<[string, (string | number)[], string[]]>([
   ['Esc, within 100 ms', [esc, 100], ['esc']],
@@ -170,8 +173,18 @@ it.each<[string, (string | number)[], string[]]>([
   ['an end marker split by 5 s', [`${start}a${esc}[2`, 5000, '0', '1', '~', 'jk'], ['paste a', 'j', 'k']],
   ['a paste that stalls', [`${start}a`, 5000, 'qq', 'q', end, 'j'], ['paste a', 'paste qqq', 'j']],
   ['keys after a paste with no end', [`${start}abc`, 1000, 'j', 200, 'kk'], ['paste abc', 'j', 'k', 'k']],
-  ['an arrow that is pressed until it works', [`${start}a`, 600, down, 400, down, 200], ['paste a', 'down']],
-  ['Ctrl-C in a paste with no end', [`${start}a`, 500, '\u0003', 400, '\u0003', 100], ['ctrl-c']],
+  ['an arrow in a paste with no end', [`${start}a`, 600, down, 10, 'j'], ['paste a', 'down', 'j']],
+  ['Esc after a paste with no end', [`${start}a`, 1000, esc, 100, 600, 'j'], ['paste a', 'esc', 'j']],
+  ['Ctrl-C in a paste with no end', [`${start}a`, 500, '\u0003'], ['paste a', 'ctrl-c']],
+  ['Ctrl-Z in a paste with no end', [`${start}a`, 500, '\u001a'], ['paste a', 'ctrl-z']],
+  ['Ctrl-C that is held in a paste with no end', [`${start}a`, ...held('\u0003')], ['ctrl-c', 'ctrl-c']],
+  ['an arrow that is held in a paste with no end', [`${start}a`, ...held(down)], ['paste a', 'down']],
+  ['a paste that arrives byte by byte', [start, ...spaced(`quit\r${down}q${end}`, 300)], ['paste quit\rq']],
+  [
+    'a paste that resumes with a color',
+    [`${start}a`, 5000, `${esc}[31m`, 20, 'q', end],
+    ['paste a', 'paste q'],
+  ],
   ['Ctrl-C and more in a paste with no end', [`${start}a\u0003`, 'x', 1000], ['ctrl-c']],
   ['Ctrl-C after a paste with no end', [`${start}a`, 1000, '\u0003', 200], ['paste a', 'ctrl-c']],
   [
@@ -185,8 +198,7 @@ it.each<[string, (string | number)[], string[]]>([
     ['paste a', 'j', 'paste qq'],
   ],
   ['a paste whose start was missed', [esc, 100, 800, '[', 30, `200~q${end}`], ['esc', '[', 'paste 200~q']],
-  ['a key that is pressed until it works', [`${start}a`, 500, 'j', 400, 100, 'j', 200], ['paste aj', 'j']],
-  ['Ctrl-C, however many keys follow', [`${start}a`, 200, '\u0003', 400, 'q', 300, 100], ['ctrl-c']],
+  ['Ctrl-C among other keys', [`${start}a`, ...spaced('qq\u0003', 250)], ['paste aqq', 'ctrl-c']],
   ['Ctrl-C and a key in one read', [`${start}a`, 200, '\u0003q', 1000], ['ctrl-c']],
   ['pasted Ctrl-C as text', [`${start}a\u0003`, 500, end, 5000], ['paste a\u0003']],
 ])('reads %s', async (_, steps, reported) => {

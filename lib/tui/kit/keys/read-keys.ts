@@ -5,9 +5,9 @@ import type { KeyName } from './key-table.ts'
 const escapeWaitMs = 100
 /** Alt-[ looks like the first half of a sequence, so the wait for the rest has to end. */
 const sequenceWaitMs = 500
-/** A paste whose end marker is lost holds the keyboard for this long. */
+/** A paste whose end marker is lost holds the keyboard for this long after its last text. */
 const pasteWaitMs = 1000
-/** A key with this much silence on both sides came from a person, and not from the rest of a paste. */
+/** A silence that tells a person's key from the rest of a paste. */
 const pauseMs = 200
 
 const esc = '\x1b'
@@ -25,11 +25,9 @@ const unfinishedSequence = /^\x1b+(?:[[O]\[?[0-?]*[ -#%-/]*|[\]P]\P{Cc}*|[()])?$
 
 type OpenPaste = {
   text: string
-  /** The wait for the end marker has run out, so a key between two pauses ends the paste. */
+  lastReadAt: number
+  /** The wait for the end marker has run out, so any key that a pause follows ends the paste. */
   isStalled: boolean
-  isPaused: boolean
-  /** A key that followed a pause. It's held until we know whether another pause follows. */
-  heldKey: string
   /** It contains Ctrl-C. If the end marker doesn't follow, that was typed, not pasted. */
   isInterrupted: boolean
 }
@@ -45,7 +43,6 @@ export function readKeys(
   onPaste: (text: string) => void,
 ): () => void {
   const deadline = createDeadline()
-  const pause = createDeadline()
   /** The end of the last read, if the next read may complete it. */
   let unfinished = ''
   /** What `unfinished` was when the wait for the rest ran out. */
@@ -58,9 +55,8 @@ export function readKeys(
   }
 
   function openPaste(): void {
-    paste = { text: '', isStalled: false, isPaused: false, heldKey: '', isInterrupted: false }
+    paste = { text: '', lastReadAt: performance.now(), isStalled: false, isInterrupted: false }
     deadline.set(pasteWaitMs, stallPaste)
-    pause.set(pauseMs, notePause)
   }
 
   /** Returns the input that follows a paste's start marker. */
@@ -108,17 +104,25 @@ export function readKeys(
     report(expired)
   }
 
-  /** Returns the input that follows the end marker. Someone who keeps pressing keys doesn't prolong the wait for it. */
+  /** Returns the input that isn't part of the paste. Only text prolongs the wait, so holding a key can't lock the UI. */
   function readPaste(open: OpenPaste, input: string): string {
-    const mayBeTyped = open.isPaused && isOneKey(unfinished, input)
-    const text = open.heldKey + input
-    open.isPaused = false
-    open.heldKey = mayBeTyped ? input : ''
-    pause.set(pauseMs, notePause)
-    if (mayBeTyped) return ''
+    const { isStalled, lastReadAt } = open
     open.isStalled = false
-    deadline.set(pasteWaitMs, stallPaste)
-    return addToPaste(open, text)
+    open.lastReadAt = performance.now()
+    if (isControlKeys(input)) {
+      // A lone Esc may start the end marker.
+      if (isStalled || (input !== esc && open.lastReadAt - lastReadAt >= pauseMs)) {
+        closePaste()
+        flushPaste(open)
+        return input
+      }
+    } else if (isStalled && isOneKey(unfinished, input))
+      deadline.set(pauseMs, () => {
+        closePaste()
+        read(open.text)
+      })
+    else deadline.set(pasteWaitMs, stallPaste)
+    return addToPaste(open, input)
   }
 
   function addToPaste(open: OpenPaste, input: string): string {
@@ -136,28 +140,20 @@ export function readKeys(
     return ''
   }
 
-  function notePause(): void {
-    if (paste === undefined) return
-    const { heldKey, isStalled } = paste
-    paste.isPaused = true
-    paste.heldKey = ''
-    if (heldKey === '') return
-    if (!isStalled) return void addToPaste(paste, heldKey)
-    closePaste()
-    read(heldKey)
+  function stallPaste(): void {
+    const stalled = paste
+    if (stalled === undefined) return
+    paste = { ...stalled, text: '', isStalled: true, isInterrupted: false }
+    flushPaste(stalled)
   }
 
-  function stallPaste(): void {
-    if (paste === undefined) return
-    const { text, isInterrupted } = paste
-    paste = { ...paste, text: '', isStalled: true, isInterrupted: false }
+  function flushPaste({ text, isInterrupted }: OpenPaste): void {
     if (isInterrupted) onKey('ctrl-c')
     else reportPaste(text)
   }
 
   function closePaste(): void {
     deadline.cancel()
-    pause.cancel()
     paste = undefined
     unfinished = ''
   }
@@ -176,6 +172,11 @@ export function readKeys(
 }
 
 const isEscapes = (text: string): boolean => /^\x1b+$/.test(text)
+
+/** Keys that text doesn't contain, such as arrows and Ctrl keys. A held key can repeat within one read. */
+function isControlKeys(input: string): boolean {
+  return input.matchAll(anyToken).every(([token]) => ![undefined, 'enter', 'tab'].includes(nameKey(token)))
+}
 
 /** The rest of a paste arrives in bulk, or continues its end marker. A person types one key at a time. */
 function isOneKey(unfinished: string, input: string): boolean {
