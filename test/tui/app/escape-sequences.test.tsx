@@ -25,7 +25,7 @@ const functionKeys = [
  * that were reported.
  */
 function listen() {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
   const reported: string[] = []
   const stdin = new PassThrough()

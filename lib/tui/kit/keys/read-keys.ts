@@ -25,7 +25,7 @@ const unfinishedSequence = /^\x1b+(?:[[O]\[?[0-?]*[ -#%-/]*|[\]P]\P{Cc}*|[()])?$
 
 type OpenPaste = {
   text: string
-  lastReadAt: number
+  isPaused: boolean
   /** The wait for the end marker has run out, so any key that a pause follows ends the paste. */
   isStalled: boolean
   /** It contains Ctrl-C. If the end marker doesn't follow, that was typed, not pasted. */
@@ -43,6 +43,7 @@ export function readKeys(
   onPaste: (text: string) => void,
 ): () => void {
   const deadline = createDeadline()
+  const pause = createDeadline()
   /** The end of the last read, if the next read may complete it. */
   let unfinished = ''
   /** What `unfinished` was when the wait for the rest ran out. */
@@ -55,8 +56,9 @@ export function readKeys(
   }
 
   function openPaste(): void {
-    paste = { text: '', lastReadAt: performance.now(), isStalled: false, isInterrupted: false }
+    paste = { text: '', isPaused: false, isStalled: false, isInterrupted: false }
     deadline.set(pasteWaitMs, stallPaste)
+    pause.set(pauseMs, notePause)
   }
 
   /** Returns the input that follows a paste's start marker. */
@@ -106,12 +108,13 @@ export function readKeys(
 
   /** Returns the input that isn't part of the paste. Only text prolongs the wait, so holding a key can't lock the UI. */
   function readPaste(open: OpenPaste, input: string): string {
-    const { isStalled, lastReadAt } = open
+    const { isStalled, isPaused } = open
     open.isStalled = false
-    open.lastReadAt = performance.now()
+    open.isPaused = false
+    pause.set(pauseMs, notePause)
     if (isControlKeys(input)) {
       // A lone Esc may start the end marker.
-      if (isStalled || (input !== esc && open.lastReadAt - lastReadAt >= pauseMs)) {
+      if (isStalled || (isPaused && input !== esc)) {
         closePaste()
         flushPaste(open)
         return input
@@ -140,6 +143,10 @@ export function readKeys(
     return ''
   }
 
+  function notePause(): void {
+    if (paste) paste.isPaused = true
+  }
+
   function stallPaste(): void {
     const stalled = paste
     if (stalled === undefined) return
@@ -154,6 +161,7 @@ export function readKeys(
 
   function closePaste(): void {
     deadline.cancel()
+    pause.cancel()
     paste = undefined
     unfinished = ''
   }
