@@ -28,7 +28,7 @@ describe.concurrent('in a real terminal', () => {
     await expectAtEverySize(terminal, screen.title, screen.text)
     await terminal.pressAndWait(
       '\u001b[200~gossip\rq\u001b[201~',
-      screen.screen === 'fanout' ? 'gossipq' : 'Pasted text does nothing here.',
+      screen.screen === 'fanout' ? 'gossip q' : 'Pasted text does nothing here.',
     )
     await terminal.waitForText(screen.text)
     terminal.press('\u0003')
