@@ -152,7 +152,7 @@ function findContradiction(
   if (!isClose(rate, successes / trials))
     return { reason: 'fractional-trials', message: `delivery_rate × ${trials} trials should be an integer.` }
   if (successes > 0 && average === null) {
-    const message = `avg_rounds_to_all is null, but ${format.count(successes, 'trial')} reached every node.`
+    const message = `avg_rounds_to_all is null, but delivery_rate says that ${format.count(successes, 'trial')} reached every node.`
     return { reason: 'missing-mean', message }
   }
   if (successes > 0 && Number(average) > rounds + tolerance) {
@@ -251,7 +251,7 @@ function testDeliveryRate({ trials, successes, theory: { pSuccess } }: Pool) {
       `so the odds of a count outside ${min} to ${max} are below ${formatOdds(errorRate)}.`
   return {
     reason: isCertain ? 'impossible-rate' : 'unlikely-rate',
-    message: `${format.number(successes)} of ${format.count(trials, 'trial')} reached every node. ${expectation}`,
+    message: `delivery_rate says that ${format.number(successes)} of ${format.count(trials, 'trial')} reached every node. ${expectation}`,
     expected: pSuccess,
     actual: successes / trials,
   }
