@@ -26,6 +26,7 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     ['lock-across-rpc', `waiting for a reply at ${locate('waits for a peer')}`, 'waits for a peer'],
     ['locks-twice', `broadcast handler is waiting for a mutex at ${locate('count locks')}`, 'learn locks'],
     ['defers-in-loop', `waiting for a mutex at ${locate('locks in a loop')}`, 'locks in a loop'],
+    ['defers-in-ticker', /waiting for a mutex at main\.go:\d+/, 'locks on a tick'],
     ['read-leaks-lock', `waiting for a mutex at ${locate('read locks')}`, 'read locks'],
     [
       'blocked-init',
@@ -58,6 +59,21 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     expect(report).not.toContain('Blocked handler')
   })
 })
+
+it.skipIf(!(await hasGoToolchain()))(
+  'shows the peer whose gossip waits for a reply that was lost',
+  async () => {
+    const program = readProgram('go/5.5-gossip-without-deadline.go')
+    const cwd = await createDirWithWorkspace(addGoModule({ 'main.go': program }))
+    const { stdout } = await runWorkbench('grade 5.5 --file main.go --seed 1', {
+      cwd,
+      env: { COLUMNS: '120' },
+    })
+    expect(collapseWhitespace(stdout)).toContain(
+      `A goroutine of n1 is waiting for a reply at main.go:${findCommentedLine(program, 'has no deadline')}.`,
+    )
+  },
+)
 
 describe.skipIf(!(await hasGoToolchain()))('a Go node that invents a value', { timeout: 600_000 }, () => {
   it('shows its read handler, which may have done that', async () => {

@@ -103,7 +103,8 @@ export function findStuckGoroutines(
   const others = (lead && isUnanswered ? own : stalled).filter(isWorthShowing)
   const busy = others.filter(([first]) => !mayBeIdle(first) && !isBackground(first, calls))
   const suspects = lockedBy?.isLeftLocked || (isLock && busy.length > 0) ? busy : others
-  const shown = [...new Set([...(lead ? [lead] : []), ...suspects, ...(isLock ? [] : peers)])].slice(
+  const silent = groups.filter(([first]) => !isUnanswered && isSilentPeer(first, node, subject, calls))
+  const shown = [...new Set([...(lead ? [lead] : silent), ...suspects, ...(isLock ? [] : peers)])].slice(
     0,
     lead ? maxGroups : 1,
   )
@@ -204,6 +205,18 @@ function isBackground(goroutine: WaitingGoroutine, calls: CallIndex): boolean {
   const [line] = calls.source.listInOrder(goroutine.frames)
   const setup = calls.callsOf(goroutine.node).findLast((call) => calls.isSetup(call))
   return /^for .*\brange\b/.test(line?.code ?? '') || !hasRunSince(setup ?? -1, goroutine, calls)
+}
+
+/** A node that lacks a value may have a peer whose gossip loop is still waiting for a reply. */
+function isSilentPeer(
+  goroutine: WaitingGoroutine,
+  lacking: string | undefined,
+  subject: Subject,
+  calls: CallIndex,
+): boolean {
+  const { node, waitsFor, handles } = goroutine
+  if (node === lacking || !subject.nodes.includes(node) || waitsFor !== 'reply' || handles) return false
+  return !hasRunSince(subject.endsAt - stalledAfterMs, goroutine, calls)
 }
 
 /** Whether a goroutine is further on in the function that has this line. After a `Lock`, it may be locking the mutex again. */

@@ -66,16 +66,35 @@ export function listWaitingGoroutines(state: GoEndState, recording: Recording): 
 
 function parseLocking(
   { file, line }: CodeLine,
-  { bundle }: Recording,
+  recording: Recording,
 ): { mutex: string; isLock: boolean } | undefined {
-  const source = bundle.sources.find((other) => other.file === file)
-  const lines = source && sourceLines.getOrInsertComputed(source, () => source.text.split('\n'))
+  const lines = listLines(file, recording)
   const [, mutex, method] =
-    /^\s*(?:defer (?:func\(\) \{ )?)?([\w.[\]]+)\.R?(Lock|Unlock)\(\)/.exec(lines?.[line - 1] ?? '') ?? []
+    /^\s*(?:defer (?:func\(\) \{ )?)?([\w.[\]]+)\.R?(Lock|Unlock)\(\)/.exec(lines[line - 1] ?? '') ?? []
   return mutex === undefined ? undefined : { mutex, isLock: method === 'Lock' }
 }
 
+/** The line of the `for` around a `Lock` whose `Unlock` is deferred. Its goroutine keeps the mutex while it waits there. */
+function findDeferringLoop(
+  { file, line }: CodeLine,
+  functionLine: number,
+  recording: Recording,
+): number | undefined {
+  const lines = listLines(file, recording)
+  if (!/^\s*defer .*Unlock\(\)/.test(lines[line] ?? '')) return undefined
+  const depth = lines[line - 1]?.search(/\S/) ?? 0
+  const index = lines
+    .slice(functionLine, line)
+    .findIndex((text) => /^\s*for\b/.test(text) && text.search(/\S/) < depth)
+  return index === -1 ? undefined : functionLine + index + 1
+}
+
 const sourceLines = new WeakMap<object, string[]>()
+
+function listLines(file: string, { bundle }: Recording): string[] {
+  const source = bundle.sources.find((other) => other.file === file)
+  return source ? sourceLines.getOrInsertComputed(source, () => source.text.split('\n')) : []
+}
 
 /** `s.mu` and `server.mu` may be one mutex, or those of two structs. So another receiver counts only if it was left locked. */
 function findLockingCall(
@@ -98,8 +117,11 @@ function findLockingCall(
     const around = recording.outlines[file]?.functions.findLast(
       ({ first, last }) => first <= line && line <= last,
     )
+    if (around === undefined) return false
+    const first = findDeferringLoop({ file, line }, around.first, recording) ?? line
     return frames.some(
-      (frame) => frame.file === file && line < frame.line && frame.line <= (around?.last ?? 0),
+      (frame) =>
+        frame.file === file && first <= frame.line && frame.line <= around.last && frame.line !== line,
     )
   }
   const field = mutex.split('.').at(-1)

@@ -98,6 +98,14 @@ func main() {
 		if bug == "blocked-init" {
 			<-outbox // init waits
 		}
+		if bug == "defers-in-ticker" {
+			go func() {
+				for range time.Tick(50 * time.Millisecond) {
+					mu.Lock() // locks on a tick
+					defer mu.Unlock()
+				}
+			}()
+		}
 		if bug == "timer-invents-value" {
 			time.AfterFunc(50*time.Millisecond, func() { learn(-7) }) // sets a timer
 		}
