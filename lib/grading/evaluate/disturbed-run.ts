@@ -2,10 +2,12 @@
 // gossip forever, as with `time.After` in a `select`. So they can in a node that notes the time of its last input.
 
 import type { Run } from '../../rules/checks/run.ts'
+import type { Check } from '../../rules/grader/grader.ts'
 import { listReadRequests, type Plan, type PlannedOperation } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, type FailedCheck, type FailingRun, isConvergenceRule } from './evaluate.ts'
 import { checkFinalReads } from './final-reads.ts'
+import { getPlanCaps } from './heavy-runs.ts'
 import { isBeyondLuck } from './isolated-reads.ts'
 import { type ProgramUnderTest, runAndCheck } from './run-and-check.ts'
 import { removeObserver } from './unobserved-runs.ts'
@@ -22,9 +24,12 @@ const firstExtraClient = 1_000_000
 
 type Rerun = (plan: Plan) => Promise<Run>
 
-function createRerun(subject: ProgramUnderTest): Rerun {
-  return async (plan) =>
-    (await runAndCheck({ ...subject, grader: { ...subject.grader, checks: [] } }, plan)).run
+/** If a limit stopped `original`, a rerun may be a runaway too. So it gets no higher caps, and `checks` may end it early. */
+function createRerun(subject: ProgramUnderTest, original: Run, checks: Check[] = []): Rerun {
+  const isStopped = original.trace.end.kind !== 'finished'
+  const grader = { ...subject.grader, checks: isStopped ? checks : [] }
+  const limited = { ...subject, grader, ...(isStopped && { caps: getPlanCaps(original.plan) }) }
+  return async (plan) => (await runAndCheck(limited, plan)).run
 }
 
 /** Whether the failure goes away without the observer's reads, and not only because they draw from the nodes' RNGs. */
@@ -33,7 +38,7 @@ export async function isDisturbedByReads(subject: ProgramUnderTest, failure: Fai
   const { observe, operations } = failingRun.run.plan
   const lateReads = planLateReads(failingRun)
   if (observe === undefined || (lateReads.length === 0 && needsObserver(failure))) return false
-  const rerun = createRerun(subject)
+  const rerun = createRerun(subject, failingRun.run, [check])
   async function fails(plan: Plan): Promise<boolean> {
     const run = await rerun(plan)
     if (run.trace.end.kind !== 'finished') return true
@@ -65,7 +70,7 @@ export async function dependsOnClockOfReads(
 ): Promise<boolean> {
   if (subject.program.kind !== 'go' || run.plan.observe === undefined) return false
   for (const readSkewMs of [-1, 1]) {
-    const skewed = await createRerun(subject)({ ...run.plan, readSkewMs })
+    const skewed = await createRerun(subject, run, [check])({ ...run.plan, readSkewMs })
     if (skewed.trace.end.kind === 'finished' && evaluateCheck(check, skewed).kind === 'holds') return true
   }
   return false
@@ -137,12 +142,10 @@ function findFirstSends({ index }: Run): Map<string, number> {
 }
 
 /** Whether a run reached a limit on traffic only because of the observer's reads, as when a read sets a timer that sends. */
-export async function isFloodedByReads(
-  subject: ProgramUnderTest,
-  { plan, index, trace }: Run,
-): Promise<boolean> {
+export async function isFloodedByReads(subject: ProgramUnderTest, stopped: Run): Promise<boolean> {
+  const { plan, index, trace } = stopped
   if (plan.observe === undefined || trace.end.kind !== 'capped') return false
-  const run = await createRerun(subject)(removeObserver(plan))
+  const run = await createRerun(subject, stopped)(removeObserver(plan))
   return (
     run.trace.end.kind === 'finished' && run.index.serverMessages.length < index.serverMessages.length / 2
   )
