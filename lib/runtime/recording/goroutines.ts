@@ -113,15 +113,14 @@ function findLockingCall(
   )
   // A deferred Unlock is still to come only in a function that hasn't returned.
   const frames = stacks.flatMap((stack) => stack.frames)
+  const findFunction = ({ file, line }: CodeLine) =>
+    recording.outlines[file]?.functions.findLast(({ first, last }) => first < line && line <= last)
   const isUnfinished = ({ file, line }: CodeLine) => {
-    const around = recording.outlines[file]?.functions.findLast(
-      ({ first, last }) => first <= line && line <= last,
-    )
+    const around = findFunction({ file, line })
     if (around === undefined) return false
     const first = findDeferringLoop({ file, line }, around.first, recording) ?? line
     return frames.some(
-      (frame) =>
-        frame.file === file && first <= frame.line && frame.line <= around.last && frame.line !== line,
+      (frame) => findFunction(frame) === around && first <= frame.line && frame.line !== line,
     )
   }
   const field = mutex.split('.').at(-1)
