@@ -27,6 +27,7 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     ['locks-twice', `broadcast handler is waiting for a mutex at ${locate('count locks')}`, 'learn locks'],
     ['defers-in-loop', `waiting for a mutex at ${locate('locks in a loop')}`, 'locks in a loop'],
     ['defers-in-ticker', /waiting for a mutex at main\.go:\d+/, 'locks on a tick'],
+    ['nil-channel', /nil channel at main\.go:\d+.*func main\(\).*Likely cause: Nil channel/, 'sends on nil'],
     ['read-leaks-lock', `waiting for a mutex at ${locate('read locks')}`, 'read locks'],
     [
       'blocked-init',
@@ -43,6 +44,7 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     expect(report).toMatch(phrase)
     expect(report).toContain(` ${findCommentedLine(source, markedLine)}▌`)
     expect(report).not.toMatch(/Missing reply|returns the reply/)
+    expect(report).not.toContain(`locks a mutex at ${locate('init locks')}`)
     expect(hint).toContain(lockTopic)
   })
 

@@ -5,6 +5,7 @@ import type { CodeLine, RecordedCall } from '../../runtime/program/code-recordin
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { listEmptyLoops } from './empty-loops.ts'
+import { listGoTraps } from './go-traps.ts'
 import { findMarkedLines } from './marked-lines.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
 import { editsSubject, removesSubject, type Subject } from './subject.ts'
@@ -110,6 +111,11 @@ function buildExcerpt(
   if (timer && timerLine && !source.expand(call.lines).has(timerLine)) {
     if (!functions.flat().includes(timerLine)) functions.unshift([...source.expand([timerLine])])
     notes.push({ line: timerLine, text: describeTimer(timer, calls), kind: 'effect' })
+  }
+  const isFailing = keyNotes.length === 0 && source.listInOrder(call.lines)[0] === blamed[0]
+  for (const trap of isFailing ? listGoTraps(call, calls) : []) {
+    notes.push(trap)
+    if (!functions.flat().includes(trap.line)) functions.push(trap.code)
   }
   functions.unshift(...source.listConstants(functions.flat()).map((line) => [line]))
 

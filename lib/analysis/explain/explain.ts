@@ -17,6 +17,7 @@ import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
 import { buildExcerpts } from './excerpt.ts'
 import { findStuckGoroutines, type StuckGoroutines } from './goroutines.ts'
+import { findLostWork } from './lost-work.ts'
 import { findLastNews, listPeerChanges } from './peer-change.ts'
 import { buildPicture } from './pictures.ts'
 import { findRemoval, listExchangeCalls, listSuspectReads, pairCall } from './related-call.ts'
@@ -73,10 +74,13 @@ export function explainFailure(
   const stuck = calls && findStuckGoroutines(check, subject, calls)
   // Another diagnosis may know why a handler waits, but that of a missing reply only guesses.
   const isBlocked =
-    stuck?.cause?.kind === 'mutex' ||
-    (stuck?.cause !== undefined && [undefined, missingReply.slug].includes(diagnosis?.slug))
+    stuck?.cause !== undefined &&
+    (stuck.cause.kind !== 'handler' || [undefined, missingReply.slug].includes(diagnosis?.slug))
   const { entries, opening } = calls
-    ? addGoroutines(addCode(cited, subject, calls), stuck)
+    ? addGoroutines(
+        addGoroutines(addCode(cited, subject, calls), stuck),
+        stuck?.blamed ? undefined : findLostWork(subject, calls),
+      )
     : { entries: addLastNews(cited, subject, run), opening: cited.find(({ isCause }) => isCause) }
   const joined = joinMessages(addTrigger(entries, subject, run), opening, subject, run)
   const events = joined

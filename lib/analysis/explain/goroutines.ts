@@ -16,8 +16,9 @@ import type {
 import { formatLocation } from '../../runtime/program/source-location.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { failedInit } from '../../simulator/protocol/parse-line.ts'
+import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
-import { buildNotedExcerpt, listMarks } from './excerpt.ts'
+import { buildExcerpts, buildNotedExcerpt, listMarks } from './excerpt.ts'
 import type { Subject } from './subject.ts'
 import { describeCall, type LineNote } from './wording.ts'
 
@@ -26,8 +27,10 @@ export type StuckGoroutines = {
   events: ExplainedEvent[]
   /** One of those, if its goroutine accounts for the failure. Its code comes first. */
   blamed: ExplainedEvent | undefined
-  /** Set if that goroutine is waiting for a mutex, or is the handler that didn't reply. */
-  cause: { kind: 'mutex' | 'handler'; title: string; fix: string; observed: string } | undefined
+  /** Set if that goroutine is waiting for a mutex or a nil channel, or is the handler that didn't reply. */
+  cause:
+    | { kind: 'mutex' | 'nil-channel' | 'handler'; title: string; fix: string; observed: string }
+    | undefined
   excerpts: CallExcerpt[]
 }
 
@@ -102,7 +105,8 @@ export function findStuckGoroutines(
       : group[0].waitsFor !== 'sleep' || group[0].handles !== undefined
   const others = (lead && isUnanswered ? own : stalled).filter(isWorthShowing)
   const busy = others.filter(([first]) => !mayBeIdle(first) && !isBackground(first, calls))
-  const suspects = lockedBy?.isLeftLocked || (isLock && busy.length > 0) ? busy : others
+  const isNil = lead?.[0].waitsFor === 'nil-channel'
+  const suspects = lockedBy?.isLeftLocked || isNil || (isLock && busy.length > 0) ? busy : others
   const silent = groups.filter(([first]) => !isUnanswered && isSilentPeer(first, node, subject, calls))
   const shown = [...new Set([...(lead ? [lead] : silent), ...suspects, ...(isLock ? [] : peers)])].slice(
     0,
@@ -110,20 +114,21 @@ export function findStuckGoroutines(
   )
   if (shown.length === 0) return undefined
   const cause =
-    lead &&
-    (isLock
-      ? mutexCause
-      : lead === handler || (isUnanswered && lead[0].mayHoldRequest)
-        ? handlerCause
-        : undefined)
+    lead && selectCause(lead[0], lead === handler || (isUnanswered !== undefined && lead[0].mayHoldRequest))
   return describeStuck({ shown, lead, cause, at }, subject, calls)
+}
+
+function selectCause({ waitsFor }: WaitingGoroutine, holdsRequest: boolean) {
+  if (waitsFor === 'mutex') return mutexCause
+  if (waitsFor === 'nil-channel') return nilChannelCause
+  return holdsRequest ? handlerCause : undefined
 }
 
 /** `shown` starts with `lead`, the goroutines that account for the failure, if there are any. */
 type Selection = {
   shown: Group[]
   lead: Group | undefined
-  cause: typeof mutexCause | typeof handlerCause | undefined
+  cause: ReturnType<typeof selectCause>
   at: number
 }
 
@@ -156,6 +161,7 @@ function describeStuck(
       (part) => part?.excerpt ?? [],
     ),
   )
+  if (cause?.kind === 'nil-channel' && lead) excerpts.push(...showStartup(lead[0].node, subject, calls))
   const events = [lock, ...rest, first].flatMap((part) => part?.event ?? [])
   const blamed = lead && first?.event
   if (blamed) blamed.kind = 'missing'
@@ -166,6 +172,12 @@ const mutexCause = {
   kind: 'mutex',
   title: 'Blocked on a mutex',
   fix: 'Unlock it on every path, never lock it twice, and release it before you wait for a reply or a channel.',
+} as const
+
+const nilChannelCause = {
+  kind: 'nil-channel',
+  title: 'Nil channel',
+  fix: 'Create it with make before it is used. A field that a struct literal leaves out is nil.',
 } as const
 
 const handlerCause = {
@@ -285,8 +297,14 @@ function describeLock(
   return { event, excerpt }
 }
 
+/** A channel is usually made at startup. */
+function showStartup(node: string, subject: Subject, calls: CallIndex): CallExcerpt[] {
+  const startup = calls.callsOf(node).findLast(({ activity }) => activity === startupLabel)
+  return startup ? buildExcerpts([startup], undefined, subject, calls) : []
+}
+
 /** Leaves out a function that an earlier excerpt has with all of the same marks and notes. */
-function dropRepeats(excerpts: CallExcerpt[]): CallExcerpt[] {
+export function dropRepeats(excerpts: CallExcerpt[]): CallExcerpt[] {
   const seen = new Set<string>()
   return excerpts.flatMap((excerpt) => {
     const functions = excerpt.functions.filter((code) => {

@@ -22,6 +22,7 @@ var (
 	values    = []int{}
 	neighbors []string
 	outbox    = make(chan int)
+	unmade    chan int
 )
 
 func learn(value int) (peers []string) {
@@ -72,6 +73,9 @@ func broadcast(msg maelstrom.Message) error {
 	if bug == "channel-send" {
 		outbox <- request.Message // sends on a channel
 	}
+	if bug == "nil-channel" {
+		unmade <- request.Message // sends on nil
+	}
 	if bug == "no-reply" {
 		return nil
 	}
@@ -98,6 +102,8 @@ func main() {
 		if bug == "blocked-init" {
 			<-outbox // init waits
 		}
+		mu.Lock() // init locks
+		mu.Unlock()
 		if bug == "defers-in-ticker" {
 			go func() {
 				for range time.Tick(50 * time.Millisecond) {

@@ -1,0 +1,104 @@
+// A Go node may fail to act although none of its goroutines is stuck: its background loop has returned, or a method stored
+// something in a copy. No step of a check cites either call, so this adds it.
+
+import { formatSourcePath } from '../../common/file-name.ts'
+import type { ExplainedEvent } from '../../report/explanation.ts'
+import type { RecordedCall } from '../../runtime/program/code-recording.ts'
+import { formatLocation } from '../../runtime/program/source-location.ts'
+import type { CallIndex } from './calls.ts'
+import { buildExcerpts, buildNotedExcerpt } from './excerpt.ts'
+import { listStructs } from './go-traps.ts'
+import { dropRepeats, type StuckGoroutines } from './goroutines.ts'
+import type { IndexedLine } from './source-index.ts'
+import type { Subject } from './subject.ts'
+import { describeCall } from './wording.ts'
+
+/** `setup` is the call that started a loop. `text` is a sentence that the line's location completes. */
+type LostWork = { call: RecordedCall; setup?: RecordedCall; line: IndexedLine; text: string; note: string }
+
+export function findLostWork(subject: Subject, calls: CallIndex): StuckGoroutines | undefined {
+  const { recording } = calls
+  const isOmission = [subject.cause, ...subject.steps].some((step) => step?.kind === 'missing')
+  if (recording.goroutines === undefined || !isOmission) return undefined
+  const [found] = subject.nodes
+    .slice(0, 2)
+    .flatMap((node) => findEndedLoop(node, calls) ?? findLostAssignment(node, calls) ?? [])
+    .filter(({ call }) => call.at <= subject.endsAt)
+  if (found === undefined) return undefined
+  const { call, setup, line, note } = found
+  const { at, node, eventId } = call
+  const location = formatLocation({ file: formatSourcePath(line.file, recording), line: line.line })
+  const text = `${found.text} at ${location}.`
+  const event: ExplainedEvent = { at, node, eventId, kind: 'note', text, changes: [], priority: 0 }
+  const excerpts = dropRepeats([
+    ...[buildNotedExcerpt(call, [{ line, text: note, kind: 'effect' }], subject, calls) ?? []].flat(),
+    ...buildExcerpts(setup ? [setup] : [], undefined, subject, calls),
+  ])
+  return { events: [event], blamed: event, cause: undefined, excerpts }
+}
+
+/** An assignment to a field of a value receiver, if the method never uses its receiver again. */
+function findLostAssignment(node: string, calls: CallIndex): LostWork | undefined {
+  const { source } = calls
+  const structs = listStructs(source)
+  const lost = source.lines.filter((line) => {
+    const [, receiver, field] = /^(\w+)\.(\w+)(?: [-+|]?= |\+\+$|--$)/.exec(line.code) ?? []
+    const [code = []] = receiver ? source.listFunctions({ activity: '', lines: [line] }) : []
+    const [, name, type] = /^func \((\w+) (\w+)/.exec(code[0]?.code ?? '') ?? []
+    // A field of an embedded pointer is shared.
+    const fields = structs.find((struct) => struct.name === type)?.code.slice(1) ?? []
+    if (name !== receiver || !fields.some(({ words }) => words[0] === field)) return false
+    // The copy may be returned, passed on, or read by the rest of the method.
+    const use = new RegExp(String.raw`\b${receiver}\b(?!\.)|\b${receiver}\.(${field}\b|\w+\()`)
+    return !code.slice(code.indexOf(line) + 1).some((later) => use.test(later.code))
+  })
+  for (const call of lost.length > 0 ? calls.callsOf(node) : []) {
+    const line = source.listInOrder(call.lines).find((executed) => lost.includes(executed))
+    const text = `${describeCall(call, calls)}, and assigns to a copy of its receiver`
+    if (line) return { call, line, text, note: 'changes a copy: the receiver is not a pointer' }
+  }
+  return undefined
+}
+
+/** A loop that waits on channels, which a node started during its setup, and which no goroutine is running now. */
+function findEndedLoop(node: string, calls: CallIndex): LostWork | undefined {
+  const { source, recording } = calls
+  const own = calls.callsOf(node)
+  const frames = source.listInOrder(
+    recording.goroutines?.waiting.flatMap((goroutine) => (goroutine.node === node ? goroutine.frames : [])) ??
+      [],
+  )
+  const setups = own.filter((call) => calls.isSetup(call))
+  for (const setup of setups)
+    for (const start of source.listInOrder(setup.lines)) {
+      const body = listWaitingLoop(start, calls)
+      if (body.length === 0 || frames.some((frame) => frame === start || body.includes(frame))) continue
+      const isExit = (line: IndexedLine) => body.includes(line) && /^return\b/.test(line.code)
+      const call = own.findLast(({ lines }) => source.listInOrder(lines).some(isExit))
+      const line = call && source.listInOrder(call.lines).findLast(isExit)
+      if (call && line)
+        return {
+          setup,
+          call,
+          line,
+          text: `A goroutine of ${node} returned from its loop`,
+          note: 'the loop ended here',
+        }
+    }
+  return undefined
+}
+
+/** The body of a `for` over a ticker, or around a `select`, without its function literals. Empty for any other line. */
+function listWaitingLoop(start: IndexedLine, { source, recording }: CallIndex): IndexedLine[] {
+  if (!/^for\b/.test(start.code)) return []
+  const later = source.lines.filter(({ file, line }) => file === start.file && line > start.line)
+  const depth = start.text.search(/\S/)
+  const end = later.findIndex(({ text, code }) => code.startsWith('}') && text.search(/\S/) <= depth)
+  const literals = recording.outlines[start.file]?.functions.filter(({ first }) => first > start.line) ?? []
+  const body = later
+    .slice(0, end)
+    .filter(({ line }) => !literals.some(({ first, last }) => first < line && line <= last))
+  const waits =
+    /\brange (time\.Tick\(|[\w.]+\.C\b)/.test(start.code) || body.some(({ code }) => code === 'select {')
+  return waits ? body : []
+}
