@@ -25,6 +25,20 @@ async function gradeEdited(number: string, edits: [string | RegExp, string][]) {
   return { report: collapseWhitespace(stdout), findLine }
 }
 
+const countdown = `type countdown struct {
+	left int
+}
+
+func (c countdown) wait() {
+	for range time.Tick(10 * time.Millisecond) {
+		if c.left == 0 {
+			return
+		}
+		c.left--
+	}
+}
+`
+
 describe.skipIf(!(await hasGoToolchain()))("a Go program's report", { timeout: 600_000 }, () => {
   it('shows where a background loop returned, and what started it', async () => {
     const { report, findLine } = await gradeEdited('5.5', [
@@ -43,12 +57,16 @@ describe.skipIf(!(await hasGoToolchain()))("a Go program's report", { timeout: 6
     expect(report).toContain(`assigns to a copy of its receiver at main.go:${findLine('s.neighbors = ')}.`)
   })
 
-  it("blames neither a running loop nor a pointer receiver's assignment", async () => {
+  it('blames no loop, receiver or nil channel that is used on purpose', async () => {
     const { report } = await gradeEdited('1.5', [
+      ['"encoding/json"', '"context"\n"encoding/json"'],
+      ['for range time.Tick(syncInterval) {', 'countdown{2}.wait()\n\t\t$&'],
+      ['\ts.learn([]int{req.Message}, msg.Src)', 'go func() {\n<-context.Background().Done()\n}()\n$&'],
+      [/$/, `\n${countdown}`],
       ['s.neighbors = req.Topology[s.node.ID()]', 's.neighbors = nil'],
     ])
     expect(report).toContain('never sent')
-    expect(report).not.toMatch(/its loop|a copy of/)
+    expect(report).not.toMatch(/its loop|a copy of|Likely cause: Nil/)
   })
 
   it("notes a deletion from the library's list of nodes", async () => {

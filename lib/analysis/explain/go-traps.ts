@@ -29,15 +29,20 @@ function listSharedIds(node: string, calls: CallIndex): Trap[] {
   const { end } = run.trace
   if (end.kind !== 'threw' || !end.error.includes('has no "dest"')) return []
   const executed = [...source.expand(calls.callsOf(node).flatMap(({ lines }) => lines))]
-  const deleting = source.listFunctions({
-    activity: '',
-    lines: executed.filter(({ code }) => /\bslices\.Delete(Func)?\(/.test(code)),
-  })
-  const helpers = deleting.map(([head]) => /^func (?:\(.*?\) )?(\w+)/.exec(head?.code ?? '')?.[1])
+  const findFunction = (line: IndexedLine) => source.listFunctions({ activity: '', lines: [line] }).flat()
+  const deletions = executed.filter(({ code }) => /\bslices\.Delete(Func)?\(/.test(code))
+  const helpers = deletions.flatMap(
+    (line) => /^func (?:\(.*?\) )?(\w+)/.exec(findFunction(line)[0]?.code ?? '')?.[1] ?? [],
+  )
+  const deletes = String.raw`\b(${['Delete', 'DeleteFunc', ...helpers].join('|')})\(`
   return executed.flatMap((line): Trap | [] => {
-    if (!line.code.includes('.NodeIDs()') || /\b(Clone|len|range|copy)\b|\.{3}/.test(line.code)) return []
-    const [code = []] = source.listFunctions({ activity: '', lines: [line] })
-    if (!deleting.includes(code) && !line.words.some((word) => helpers.includes(word))) return []
+    if (!line.code.includes('.NodeIDs()')) return []
+    const code = findFunction(line)
+    const [, name] = /^(\w+) :?= [\w.]+\.NodeIDs\(\)$/.exec(line.code) ?? []
+    const isDeleted = name
+      ? code.some((other) => new RegExp(`${deletes}${name},`).test(other.code))
+      : new RegExp(String.raw`${deletes}[\w.]+\.NodeIDs\(\)`).test(line.code)
+    if (!isDeleted) return []
     return {
       line,
       code,
@@ -50,13 +55,19 @@ function listSharedIds(node: string, calls: CallIndex): Trap[] {
 /** The unexported fields that a call uses, in structs that have JSON tags. */
 function listSkippedFields(call: RecordedCall, source: SourceIndex): Trap[] {
   const executed = [...source.expand(call.lines)]
-  const encoded = listStructs(source).filter(({ code }) => code.some(({ text }) => text.includes('`json:"')))
+  const encoded = listStructs(source).filter(
+    ({ name, code }) =>
+      code.some(({ text }) => text.includes('`json:"')) &&
+      !source.lines.some(({ words }) => words.includes(name) && words.includes('MarshalJSON')),
+  )
   return encoded.flatMap(({ code }) =>
     code.slice(1).flatMap((line): Trap | [] => {
       const [, field] = /^([a-z]\w*) +\S/.exec(line.code) ?? []
       // Another type may have a field of this name, such as the server's `node`, on which the code calls a method.
       const use = new RegExp(String.raw`\.${field}\b(?![.(])`)
       if (field === undefined || !executed.some((other) => use.test(other.code))) return []
+      // The receiver may fill in a field that is meant to stay local.
+      if (executed.some((other) => other.code.includes(`.${field} = `))) return []
       return { line, code, text: 'unexported, so JSON skips it', kind: 'effect' }
     }),
   )

@@ -27,7 +27,7 @@ export type StuckGoroutines = {
   events: ExplainedEvent[]
   /** One of those, if its goroutine accounts for the failure. Its code comes first. */
   blamed: ExplainedEvent | undefined
-  /** Set if that goroutine is waiting for a mutex or a nil channel, or is the handler that didn't reply. */
+  /** Set if that goroutine is waiting for a mutex, or is the handler that didn't reply. */
   cause:
     | { kind: 'mutex' | 'nil-channel' | 'handler'; title: string; fix: string; observed: string }
     | undefined
@@ -114,14 +114,17 @@ export function findStuckGoroutines(
   )
   if (shown.length === 0) return undefined
   const cause =
-    lead && selectCause(lead[0], lead === handler || (isUnanswered !== undefined && lead[0].mayHoldRequest))
+    lead &&
+    selectCause(lead[0], lead === handler || (isUnanswered !== undefined && lead[0].mayHoldRequest), calls)
   return describeStuck({ shown, lead, cause, at }, subject, calls)
 }
 
-function selectCause({ waitsFor }: WaitingGoroutine, holdsRequest: boolean) {
+function selectCause({ waitsFor, frames }: WaitingGoroutine, holdsRequest: boolean, { source }: CallIndex) {
   if (waitsFor === 'mutex') return mutexCause
-  if (waitsFor === 'nil-channel') return nilChannelCause
-  return holdsRequest ? handlerCause : undefined
+  if (!holdsRequest) return undefined
+  // A context that can't be canceled has a nil channel too, but there is nothing to make.
+  const isContext = source.listInOrder(frames)[0]?.code.includes('.Done()')
+  return waitsFor === 'nil-channel' && !isContext ? nilChannelCause : handlerCause
 }
 
 /** `shown` starts with `lead`, the goroutines that account for the failure, if there are any. */

@@ -5,6 +5,7 @@ import { formatSourcePath } from '../../common/file-name.ts'
 import type { ExplainedEvent } from '../../report/explanation.ts'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { formatLocation } from '../../runtime/program/source-location.ts'
+import { timerLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { buildExcerpts, buildNotedExcerpt } from './excerpt.ts'
 import { listStructs } from './go-traps.ts'
@@ -37,7 +38,7 @@ export function findLostWork(subject: Subject, calls: CallIndex): StuckGoroutine
   return { events: [event], blamed: event, cause: undefined, excerpts }
 }
 
-/** An assignment to a field of a value receiver, if the method never uses its receiver again. */
+/** An assignment to a field of a value receiver, if nothing in the method can see it. */
 function findLostAssignment(node: string, calls: CallIndex): LostWork | undefined {
   const { source } = calls
   const structs = listStructs(source)
@@ -48,9 +49,12 @@ function findLostAssignment(node: string, calls: CallIndex): LostWork | undefine
     // A field of an embedded pointer is shared.
     const fields = structs.find((struct) => struct.name === type)?.code.slice(1) ?? []
     if (name !== receiver || !fields.some(({ words }) => words[0] === field)) return false
-    // The copy may be returned, passed on, or read by the rest of the method.
-    const use = new RegExp(String.raw`\b${receiver}\b(?!\.)|\b${receiver}\.(${field}\b|\w+\()`)
-    return !code.slice(code.indexOf(line) + 1).some((later) => use.test(later.code))
+    // The method may use the field as a local variable, or return its copy, or pass it on.
+    const read = new RegExp(String.raw`\b${receiver}\.${field}\b`)
+    const passOn = new RegExp(String.raw`\b${receiver}\b(?!\.)|\b${receiver}\.\w+\(`)
+    return !code
+      .slice(1)
+      .some((other) => other !== line && (read.test(other.code) || passOn.test(other.code)))
   })
   for (const call of lost.length > 0 ? calls.callsOf(node) : []) {
     const line = source.listInOrder(call.lines).find((executed) => lost.includes(executed))
@@ -76,7 +80,8 @@ function findEndedLoop(node: string, calls: CallIndex): LostWork | undefined {
       const isExit = (line: IndexedLine) => body.includes(line) && /^return\b/.test(line.code)
       const call = own.findLast(({ lines }) => source.listInOrder(lines).some(isExit))
       const line = call && source.listInOrder(call.lines).findLast(isExit)
-      if (call && line)
+      // A loop may end on purpose, as when it waits for the node to be ready. Then timers keep firing.
+      if (call && line && !own.some(({ at, activity }) => activity === timerLabel && at > call.at))
         return {
           setup,
           call,
