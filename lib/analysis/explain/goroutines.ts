@@ -180,7 +180,7 @@ const mutexCause = {
 const nilChannelCause = {
   kind: 'nil-channel',
   title: 'Nil channel',
-  fix: 'Create it with make before it is used. A field that a struct literal leaves out is nil.',
+  fix: "Create it with make, and don't set it to nil. A field that a struct literal leaves out is nil.",
 } as const
 
 const handlerCause = {

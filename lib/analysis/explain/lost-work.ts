@@ -38,7 +38,7 @@ export function findLostWork(subject: Subject, calls: CallIndex): StuckGoroutine
   return { events: [event], blamed: event, cause: undefined, excerpts }
 }
 
-/** An assignment to a field of a value receiver, if nothing in the method can see it. */
+/** An assignment to a field of a value receiver, if other code uses that field, and nothing in the method can see it. */
 function findLostAssignment(node: string, calls: CallIndex): LostWork | undefined {
   const { source } = calls
   const structs = listStructs(source)
@@ -49,6 +49,7 @@ function findLostAssignment(node: string, calls: CallIndex): LostWork | undefine
     // A field of an embedded pointer is shared.
     const fields = structs.find((struct) => struct.name === type)?.code.slice(1) ?? []
     if (name !== receiver || !fields.some(({ words }) => words[0] === field)) return false
+    if (!source.lines.some((other) => !code.includes(other) && other.code.includes(`.${field}`))) return false
     // The method may use the field as a local variable, or return its copy, or pass it on.
     const read = new RegExp(String.raw`\b${receiver}\.${field}\b`)
     const passOn = new RegExp(String.raw`\b${receiver}\b(?!\.)|\b${receiver}\.\w+\(`)
@@ -64,7 +65,7 @@ function findLostAssignment(node: string, calls: CallIndex): LostWork | undefine
   return undefined
 }
 
-/** A loop that waits on channels, which a node started during its setup, and which no goroutine is running now. */
+/** A loop that waits on channels, which a node started during its setup, and which a context has ended. */
 function findEndedLoop(node: string, calls: CallIndex): LostWork | undefined {
   const { source, recording } = calls
   const own = calls.callsOf(node)
@@ -77,10 +78,13 @@ function findEndedLoop(node: string, calls: CallIndex): LostWork | undefined {
     for (const start of source.listInOrder(setup.lines)) {
       const body = listWaitingLoop(start, calls)
       if (body.length === 0 || frames.some((frame) => frame === start || body.includes(frame))) continue
-      const isExit = (line: IndexedLine) => body.includes(line) && /^return\b/.test(line.code)
+      const isExit = (line: IndexedLine) =>
+        body.includes(line) &&
+        /^return\b/.test(line.code) &&
+        /\.(Done|Err)\(\)/.test(body[body.indexOf(line) - 1]?.code ?? '')
       const call = own.findLast(({ lines }) => source.listInOrder(lines).some(isExit))
       const line = call && source.listInOrder(call.lines).findLast(isExit)
-      // A loop may end on purpose, as when it waits for the node to be ready. Then timers keep firing.
+      // If timers keep firing, another loop may have replaced this one.
       if (call && line && !own.some(({ at, activity }) => activity === timerLabel && at > call.at))
         return {
           setup,

@@ -114,13 +114,17 @@ function findLockingCall(
   // A deferred Unlock is still to come only in a function that hasn't returned.
   const frames = stacks.flatMap((stack) => stack.frames)
   const findFunction = ({ file, line }: CodeLine) =>
-    recording.outlines[file]?.functions.findLast(({ first, last }) => first < line && line <= last)
+    recording.outlines[file]?.functions.findLast(({ first, last }) => first < line && line < last)
   const isUnfinished = ({ file, line }: CodeLine) => {
     const around = findFunction({ file, line })
     if (around === undefined) return false
     const first = findDeferringLoop({ file, line }, around.first, recording) ?? line
     return frames.some(
-      (frame) => findFunction(frame) === around && first <= frame.line && frame.line !== line,
+      (frame) =>
+        frame.file === file &&
+        (findFunction(frame) === around || frame.line === around.last) &&
+        first <= frame.line &&
+        frame.line !== line,
     )
   }
   const field = mutex.split('.').at(-1)
