@@ -17,7 +17,7 @@ export function listGoAssignments(call: RecordedCall, source: SourceIndex): Reco
     if (parts === undefined) return []
     const name = parts.at(-1) as string
     const declaration = new RegExp(String.raw`\bvar ${name}\b|\b${name}\b[\w, ]*:=`)
-    const [code = []] = source.listFunctions({ activity: '', lines: [line] })
+    const code = source.findFunction(line)
     // A node without the library may keep its state in `main`.
     const isLocal =
       parts.length === 1 &&

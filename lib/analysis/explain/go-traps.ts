@@ -29,15 +29,14 @@ function listSharedIds(node: string, calls: CallIndex): Trap[] {
   const { end } = run.trace
   if (end.kind !== 'threw' || !end.error.includes('has no "dest"')) return []
   const executed = [...source.expand(calls.callsOf(node).flatMap(({ lines }) => lines))]
-  const findFunction = (line: IndexedLine) => source.listFunctions({ activity: '', lines: [line] }).flat()
   const deletions = executed.filter(({ code }) => /\bslices\.Delete(Func)?\(/.test(code))
   const helpers = deletions.flatMap(
-    (line) => /^func (?:\(.*?\) )?(\w+)/.exec(findFunction(line)[0]?.code ?? '')?.[1] ?? [],
+    (line) => /^func (?:\(.*?\) )?(\w+)/.exec(source.findFunction(line)[0]?.code ?? '')?.[1] ?? [],
   )
   const deletes = String.raw`\b(${['Delete', 'DeleteFunc', ...helpers].join('|')})\(`
   return executed.flatMap((line): Trap | [] => {
     if (!line.code.includes('.NodeIDs()')) return []
-    const code = findFunction(line)
+    const code = source.findFunction(line)
     const [, name] = /^(\w+) :?= [\w.]+\.NodeIDs\(\)$/.exec(line.code) ?? []
     const isDeleted = name
       ? code.some((other) => new RegExp(`${deletes}${name},`).test(other.code))

@@ -253,7 +253,7 @@ function hasRunSince(
   return later.some((call) => calls.source.listInOrder(call.lines).some((line) => code.includes(line)))
 }
 
-function locate({ file, line }: CodeLine, { recording }: CallIndex): string {
+export function locate({ file, line }: CodeLine, { recording }: CallIndex): string {
   return formatLocation({ file: formatSourcePath(file, recording), line })
 }
 

@@ -1,15 +1,13 @@
 // A Go node may fail to act although none of its goroutines is stuck: its background loop has returned, or a method stored
 // something in a copy. No step of a check cites either call, so this adds it.
 
-import { formatSourcePath } from '../../common/file-name.ts'
 import type { ExplainedEvent } from '../../report/explanation.ts'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
-import { formatLocation } from '../../runtime/program/source-location.ts'
 import { timerLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { buildExcerpts, buildNotedExcerpt } from './excerpt.ts'
 import { listStructs } from './go-traps.ts'
-import { dropRepeats, type StuckGoroutines } from './goroutines.ts'
+import { dropRepeats, locate, type StuckGoroutines } from './goroutines.ts'
 import type { IndexedLine } from './source-index.ts'
 import type { Subject } from './subject.ts'
 import { describeCall } from './wording.ts'
@@ -28,11 +26,11 @@ export function findLostWork(subject: Subject, calls: CallIndex): StuckGoroutine
   if (found === undefined) return undefined
   const { call, setup, line, note } = found
   const { at, node, eventId } = call
-  const location = formatLocation({ file: formatSourcePath(line.file, recording), line: line.line })
-  const text = `${found.text} at ${location}.`
+  const text = `${found.text} at ${locate(line, calls)}.`
   const event: ExplainedEvent = { at, node, eventId, kind: 'note', text, changes: [], priority: 0 }
+  const noted = buildNotedExcerpt(call, [{ line, text: note, kind: 'effect' }], subject, calls)
   const excerpts = dropRepeats([
-    ...[buildNotedExcerpt(call, [{ line, text: note, kind: 'effect' }], subject, calls) ?? []].flat(),
+    ...(noted ? [noted] : []),
     ...buildExcerpts(setup ? [setup] : [], undefined, subject, calls),
   ])
   return { events: [event], blamed: event, cause: undefined, excerpts }
@@ -44,7 +42,8 @@ function findLostAssignment(node: string, calls: CallIndex): LostWork | undefine
   const structs = listStructs(source)
   const lost = source.lines.filter((line) => {
     const [, receiver, field] = /^(\w+)\.(\w+)(?: [-+|]?= |\+\+$|--$)/.exec(line.code) ?? []
-    const [code = []] = receiver ? source.listFunctions({ activity: '', lines: [line] }) : []
+    if (receiver === undefined) return false
+    const code = source.findFunction(line)
     const [, name, type] = /^func \((\w+) (\w+)/.exec(code[0]?.code ?? '') ?? []
     // A field of an embedded pointer is shared.
     const fields = structs.find((struct) => struct.name === type)?.code.slice(1) ?? []

@@ -118,7 +118,7 @@ export class SourceIndex {
   /** The functions that ran in a call, in that order. Startup has its statements instead, without the handlers. */
   listFunctions({ lines, activity }: { lines: CodeLine[]; activity: string }): IndexedLine[][] {
     if (activity === startupLabel) return this.#listSetup(lines)
-    const all = [...new Set(this.listInOrder(lines).map((line) => this.#findFunction(line)))]
+    const all = [...new Set(this.listInOrder(lines).map((line) => this.findFunction(line)))]
     const covered = new Set<IndexedLine>()
     const outermost = new Set<IndexedLine[]>()
     for (const code of all.toSorted((a, b) => b.length - a.length)) {
@@ -175,7 +175,7 @@ export class SourceIndex {
   }
 
   /** The handler or helper that a line is part of, with its callbacks. A function that sets up the handlers is too wide. */
-  #findFunction(line: IndexedLine): IndexedLine[] {
+  findFunction(line: IndexedLine): IndexedLine[] {
     const around = this.#listAround(line)
     const innermost = around.at(-1)
     if (innermost === undefined) return [line]
