@@ -44,7 +44,6 @@ describe.skipIf(!(await hasGoToolchain()))("a Go node that doesn't reply", { tim
     expect(report).toMatch(phrase)
     expect(report).toContain(` ${findCommentedLine(source, markedLine)}▌`)
     expect(report).not.toMatch(/Missing reply|returns the reply/)
-    expect(report).not.toContain(`locks a mutex at ${locate('init locks')}`)
     expect(hint).toContain(lockTopic)
   })
 

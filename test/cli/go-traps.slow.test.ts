@@ -69,6 +69,38 @@ describe.skipIf(!(await hasGoToolchain()))("a Go program's report", { timeout: 6
     expect(report).not.toMatch(/its loop|a copy of|Likely cause: Nil/)
   })
 
+  it("doesn't blame a flood's failure on a loop that waited, or on a counter that nothing reads", async () => {
+    const { report } = await gradeEdited('1.1', [
+      ['"sync"', '"sync"\n"time"'],
+      ['n.Handle("topology"', 'go countdown{2}.wait()\nstats{}.count()\n$&'],
+      [
+        /$/,
+        `\n${countdown}\ntype stats struct {\n\tstarts int\n}\n\nfunc (s stats) count() {\n\ts.starts++\n}\n`,
+      ],
+      [/s\.neighbors = .*/, 's.neighbors = nil'],
+    ])
+    expect(report).toContain('never sent')
+    expect(report).not.toMatch(/its loop|a copy of/)
+  })
+
+  it("doesn't take the handler that started a deadlocked goroutine for the holder", async () => {
+    const { report, findLine } = await gradeEdited('3.3', [
+      [
+        'for range time.Tick(gossipInterval) {',
+        '$&\n\t\t\ts.mu.Lock() // ticks\n\t\t\tdefer s.mu.Unlock()\n\t\t\tcontinue',
+      ],
+    ])
+    expect(report).toContain(`waiting for a mutex at main.go:${findLine('// ticks')}.`)
+    expect(report).not.toContain('starts, and locks a mutex')
+  })
+
+  it('shows the Lock around a function literal that locks again', async () => {
+    const { report, findLine } = await gradeEdited('4.1', [
+      [/(add\(elements .*\n\ts\.mu\.Lock\(\))(\n.*\n)/, '$1 // holds$2\tfunc() {\n\t\ts.list()\n\t}()\n'],
+    ])
+    expect(report).toContain(`locks a mutex at main.go:${findLine('// holds')}.`)
+  })
+
   it("notes a deletion from the library's list of nodes", async () => {
     const { report } = await gradeEdited('2.1', [
       [

@@ -102,8 +102,6 @@ func main() {
 		if bug == "blocked-init" {
 			<-outbox // init waits
 		}
-		mu.Lock() // init locks
-		mu.Unlock()
 		if bug == "defers-in-ticker" {
 			go func() {
 				for range time.Tick(50 * time.Millisecond) {
