@@ -50,6 +50,22 @@ describe.skipIf(!(await hasGoToolchain()))("a Go program's report", { timeout: 6
     expect(report).toContain(`${findLine('defer cancel()')}▌ defer cancel()`)
   })
 
+  it('opens on a loop that returned during startup, and not on main', async () => {
+    const { report } = await gradeEdited('5.5', [
+      ['"encoding/json"', '"context"\n"encoding/json"'],
+      [
+        'go func() {',
+        'ctx, cancel := context.WithCancel(context.Background())\ncancel()\ngo s.loop(ctx)\n_ = func() {',
+      ],
+      ['\t}()', '\t}'],
+      [
+        /$/,
+        '\nfunc (s *server) loop(ctx context.Context) {\n\tfor {\n\t\tselect {\n\t\tcase <-ctx.Done():\n\t\t\treturn\n\t\t}\n\t}\n}\n',
+      ],
+    ])
+    expect(report).toMatch(/the loop ended here.*func main\(\)/)
+  })
+
   it('shows an assignment to a value receiver', async () => {
     const { report, findLine } = await gradeEdited('1.5', [
       ['(s *server) handleTopology', '(s server) handleTopology'],

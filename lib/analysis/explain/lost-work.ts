@@ -1,7 +1,7 @@
 // A Go node may fail to act although none of its goroutines is stuck: its background loop has returned, or a method stored
 // something in a copy. No step of a check cites either call, so this adds it.
 
-import type { ExplainedEvent } from '../../report/explanation.ts'
+import type { ExcerptFunction, ExplainedEvent } from '../../report/explanation.ts'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { timerLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
@@ -29,6 +29,9 @@ export function findLostWork(subject: Subject, calls: CallIndex): StuckGoroutine
   const text = `${found.text} at ${locate(line, calls)}.`
   const event: ExplainedEvent = { at, node, eventId, kind: 'note', text, changes: [], priority: 0 }
   const noted = buildNotedExcerpt(call, [{ line, text: note, kind: 'effect' }], subject, calls)
+  // A pane opens at its top, where a node's startup has `main`.
+  const isElsewhere = ({ lines }: ExcerptFunction) => Number(!lines.some(({ notes }) => notes.includes(note)))
+  noted?.functions.sort((a, b) => isElsewhere(a) - isElsewhere(b))
   const excerpts = dropRepeats([
     ...(noted ? [noted] : []),
     ...buildExcerpts(setup ? [setup] : [], undefined, subject, calls),
