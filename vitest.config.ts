@@ -18,7 +18,11 @@ const excludedByMode: Record<string, string[]> = { fast: slowTests, slow: ['**/!
 const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
 
 /** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
-const harnessTests = ['test/{cli,tui}/**/*.test.{ts,tsx}', 'test/extras/*/commands/**/*.test.ts']
+const harnessTests = [
+  'test/{cli,tui}/**/*.test.{ts,tsx}',
+  'test/extras/*/commands/**/*.test.ts',
+  'test/course/workspace/{container,copy,last-save.slow,move,place}.test.ts',
+]
 
 /** The library's slow tests get a process each, except those of the tasks, which are many and small. */
 const heavyTests = [

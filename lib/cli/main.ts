@@ -1,24 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { version } from '../../package.json'
-import { ignoreUserError } from '../common/user-error.ts'
 import { detectUpdate, requireCurrentBuild } from '../course/installation/build-guard.ts'
 import { setLauncher } from '../course/launcher.ts'
 import { findPackageRoot } from '../course/track/root.ts'
-import { locateWorkspace } from '../course/workspace/find.ts'
-import { followClone } from '../course/workspace/follow-clone.ts'
-import { trySetUpWorkspace } from '../course/workspace/set-up.ts'
 import { runCommandLine } from './command-line.ts'
 import { commands } from './commands.ts'
 import { findCommand } from './options/command-names.ts'
-import { type CliContext, createContext } from './process/context.ts'
+import { prepareWorkspace } from './prepare-workspace.ts'
+import { createContext } from './process/context.ts'
 import { detectLauncher } from './process/detect-launcher.ts'
 import { InterruptedError, listenForInterrupts } from './process/interruption.ts'
 import { OutputStream } from './process/output.ts'
 
 // Keep static imports to a minimum: they add to the startup time of every command.
-
-/** These never set up the workspace: they diagnose it, grade someone else's, or are run by the shell. */
-const commandsWithoutSetUp = ['doctor', 'class', 'autograde', 'complete', 'completion']
 
 /** Runs the CLI. Resolves to the exit code after cleaning up and flushing the output. */
 export async function main(argv: string[], entry: string): Promise<number> {
@@ -35,7 +29,7 @@ export async function main(argv: string[], entry: string): Promise<number> {
     const command = findCommand(commands, word)?.name ?? word
     // The shell hides errors, and slightly old candidates are better than none.
     if (command !== 'complete') requireCurrentBuild(findPackageRoot())
-    if (!commandsWithoutSetUp.includes(command ?? '')) prepareWorkspace(context)
+    prepareWorkspace(command, context)
     setLauncher(detectLauncher(entry, context.cwd, context.env))
     const args = command !== undefined ? argv : [context.interactive ? 'start' : '--help']
     try {
@@ -58,18 +52,6 @@ export async function main(argv: string[], entry: string): Promise<number> {
   // Interrupted work may still be keeping the event loop alive.
   if (interruption.signal.aborted) process.exit(status.exitCode)
   return status.exitCode
-}
-
-/** A command that needs the workspace reports any error itself. */
-function prepareWorkspace(context: CliContext): void {
-  const { cwd } = context
-  const change = ignoreUserError(() => followClone(cwd))
-  if (change) {
-    context.openingNotice = `This clone now uses the workspace ${change.to}. ${change.from} is unchanged.`
-    context.notify(context.openingNotice)
-  }
-  const workspace = ignoreUserError(() => locateWorkspace(cwd))
-  if (workspace) trySetUpWorkspace(workspace, findPackageRoot())
 }
 
 type ExitStatus = { exitCode: number; message?: string }

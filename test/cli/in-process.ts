@@ -6,7 +6,12 @@ import { allowMissingBubblewrap, type CommandResult, createCleanEnv } from './wo
 
 /** A string is split at spaces, so pass paths in an array. */
 type Args = string | string[]
-type RunOptions = { cwd?: string; env?: NodeJS.ProcessEnv }
+/** With `preparesWorkspace`, the command first repairs the workspace and its link, as the executable does. */
+type RunOptions = { cwd?: string; env?: NodeJS.ProcessEnv; preparesWorkspace?: boolean }
+
+/** The bundle that runs the commands. It has its own copy of every module. */
+export const loadHarness = (): Promise<typeof import('./harness/main.ts')> =>
+  import(join(inject('harnesses'), 'cli.mjs'))
 
 /**
  * Runs a command in this process, which is several times faster than spawning one. Use `spawnWorkbench` for tests that
@@ -14,10 +19,15 @@ type RunOptions = { cwd?: string; env?: NodeJS.ProcessEnv }
  */
 export async function runWorkbench(
   args: Args,
-  { cwd = tmpdir(), env = {} }: RunOptions = {},
+  { cwd = tmpdir(), env = {}, preparesWorkspace }: RunOptions = {},
 ): Promise<CommandResult> {
-  const { run }: typeof import('./harness/main.ts') = await import(join(inject('harnesses'), 'cli.mjs'))
-  return run(allowMissingBubblewrap(splitArgs(args)), cwd, { ...createCleanEnv(), ...env })
+  const { run } = await loadHarness()
+  return run(
+    allowMissingBubblewrap(splitArgs(args)),
+    cwd,
+    { ...createCleanEnv(), ...env },
+    { preparesWorkspace },
+  )
 }
 
 const splitArgs = (args: Args) => (typeof args === 'string' ? args.trim().split(/ +/) : args)

@@ -1,4 +1,5 @@
 import { runCommandLine } from '../../../lib/cli/command-line.ts'
+import { prepareWorkspace } from '../../../lib/cli/prepare-workspace.ts'
 import { toCliFailure } from '../../../lib/cli/process/failure.ts'
 import { UserError } from '../../../lib/common/user-error.ts'
 import { version } from '../../../package.json'
@@ -10,12 +11,13 @@ export async function run(
   argv: string[],
   cwd: string,
   env: NodeJS.ProcessEnv,
-  signal?: AbortSignal,
+  { signal, preparesWorkspace }: { signal?: AbortSignal; preparesWorkspace?: boolean | undefined } = {},
 ): Promise<CommandResult> {
   const result: Pick<CommandResult, 'code' | 'errorCode'> = { code: null }
   const cleanUps: (() => void)[] = []
   const { context, output } = createCapturingContext(cwd, env, (cleanUp) => cleanUps.unshift(cleanUp), signal)
   try {
+    if (preparesWorkspace) prepareWorkspace(argv[0], context)
     result.code = await runCommandLine(argv, version, context)
   } catch (error) {
     const { exitCode, message } = toCliFailure(error, { version, argv })

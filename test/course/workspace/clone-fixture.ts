@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process'
-import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
+import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
+import { vi } from 'vitest'
 import { quoteForShell } from '../../../lib/common/quote-for-shell.ts'
+import { runWorkbench } from '../../cli/in-process.ts'
 import { createTempDir, executable, spawnWorkbench } from '../../cli/workbench.ts'
 import { addFiles } from '../track/exercises.ts'
 
@@ -33,10 +35,18 @@ export function createMachine() {
   mkdirSync(home)
   const clone = addClone(join(parent, 'clone'))
   const env = { HOME: home, USERPROFILE: home }
-  const run = (args: string[], cwd = clone, extraEnv = {}) =>
+  async function run(args: string[], cwd = clone) {
+    // `homedir` reads the process's own environment, and a process's working folder has no links in its path.
+    for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
+    const options = { cwd: realpathSync(cwd), preparesWorkspace: true }
+    const { errorCode: _, ...result } = await runWorkbench(args, options).finally(() => vi.unstubAllEnvs())
+    return result
+  }
+  /** For a race or a kill. In this process, one command's file operations never overlap another's. */
+  const runProcess = (args: string[], cwd = clone, extraEnv = {}) =>
     spawnWorkbench(args, { cwd, env: { ...env, ...extraEnv } })
   const link = join(clone, 'gossip-workspace')
-  return { root, parent, home, clone, link, beside: join(parent, 'gossip-workspace'), env, run }
+  return { root, parent, home, clone, link, beside: join(parent, 'gossip-workspace'), env, run, runProcess }
 }
 
 export const program = '1-naive-broadcast/1-basic-broadcast.ts'

@@ -67,10 +67,10 @@ describe.skipIf(isWindows)('a workspace inside a clone', () => {
   })
 
   it('never merges with the workspace of another clone', async () => {
-    const { parent, clone, beside, run } = createMachineWithWork()
+    const { parent, clone, beside, run, runProcess } = createMachineWithWork()
     const second = addClone(join(parent, 'second'))
     addWork(join(second, 'gossip-workspace'), '// second\n')
-    await Promise.all([clone, second].map((cwd) => run(['start'], cwd)))
+    await Promise.all([clone, second].map((cwd) => runProcess(['start'], cwd)))
     for (const cwd of [clone, second]) {
       git(cwd, 'clean', '-fdx')
       await run(['start'], cwd)
@@ -83,8 +83,8 @@ describe.skipIf(isWindows)('a workspace inside a clone', () => {
   })
 
   it('moves once if several starts run at once', async () => {
-    const { parent, link, beside, before, run } = createMachineWithWork()
-    const results = await Promise.all([1, 2, 3].map(() => run(['start'])))
+    const { parent, link, beside, before, runProcess } = createMachineWithWork()
+    const results = await Promise.all([1, 2, 3].map(() => runProcess(['start'])))
     expect(results.map(({ code }) => code)).toEqual([0, 0, 0])
     expect(readdirSync(parent).sort()).toEqual(['clone', 'gossip-workspace'])
     expect(realpathSync(link)).toBe(beside)
@@ -120,7 +120,7 @@ describe.skipIf(isWindows)('a workspace inside a clone', () => {
     ['renameSync', 'gossip-workspace-2'],
     ['symlinkSync', 'gossip-workspace'],
   ])('is finished by the next start, after a kill at %s to %s', async ([call, name]) => {
-    const { root, link, beside, before, run } = createMachineWithWork()
+    const { root, link, beside, before, run, runProcess } = createMachineWithWork()
     addFiles(beside, { 'notes.txt': '' })
     symlinkSync('../docs', join(link, 'outside'))
     const preload = join(root, 'kill.cjs')
@@ -129,9 +129,8 @@ describe.skipIf(isWindows)('a workspace inside a clone', () => {
       `const fs = require('node:fs'), real = fs.${call}
       fs.${call} = (...args) => args[1].endsWith('/${name}') ? process.kill(process.pid, 'SIGKILL') : real(...args)`,
     )
-    expect(
-      (await run(['start'], undefined, { NODE_OPTIONS: `--require ${JSON.stringify(preload)}` })).code,
-    ).toBeNull()
+    const env = { NODE_OPTIONS: `--require ${JSON.stringify(preload)}` }
+    expect((await runProcess(['start'], undefined, env)).code).toBeNull()
     expect([link, `${beside}-2`].filter(existsSync)).toHaveLength(1)
     expect((await run(['start'])).code).toBe(0)
     expect(realpathSync(link)).toBe(`${beside}-2`)

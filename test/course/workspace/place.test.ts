@@ -72,9 +72,9 @@ describe('start in a clone', () => {
   })
 
   it('shares the workspace with a second clone', async () => {
-    const { parent, clone, beside, run } = createMachine()
+    const { parent, clone, beside, runProcess } = createMachine()
     const clones = [clone, addClone(join(parent, 'second'))]
-    const results = await Promise.all(clones.map((cwd) => run(['start'], cwd)))
+    const results = await Promise.all(clones.map((cwd) => runProcess(['start'], cwd)))
     expect(results.map(({ code }) => code)).toEqual([0, 0])
     expect(clones.map((cwd) => realpathSync(join(cwd, 'gossip-workspace')))).toEqual([beside, beside])
   })

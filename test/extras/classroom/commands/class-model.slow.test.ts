@@ -112,7 +112,7 @@ async function runClass({ cwd }: Real, args: string, { points, stopAt }: Options
     AbortSignal.prototype.throwIfAborted.call(signal)
   }
   const argv = `class ${args}${points === undefined ? '' : ` --points 0.1=${points}`}`.split(' ')
-  const { code, stderr } = await run(allowMissingBubblewrap(argv), cwd, { PATH: '' }, signal)
+  const { code, stderr } = await run(allowMissingBubblewrap(argv), cwd, { PATH: '' }, { signal })
   if (signal.aborted) return false
   // No submission may fail a command. Only a row that an interruption left unfinished does.
   if (code !== 0) expect(code === 3 && !args.includes('--shard') && hasBrokenRow(cwd), stderr).toBe(true)
