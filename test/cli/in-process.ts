@@ -9,10 +9,6 @@ type Args = string | string[]
 /** With `preparesWorkspace`, the command first repairs the workspace and its link, as the executable does. */
 type RunOptions = { cwd?: string; env?: NodeJS.ProcessEnv; preparesWorkspace?: boolean }
 
-/** The bundle that runs the commands. It has its own copy of every module. */
-export const loadHarness = (): Promise<typeof import('./harness/main.ts')> =>
-  import(join(inject('harnesses'), 'cli.mjs'))
-
 /**
  * Runs a command in this process, which is several times faster than spawning one. Use `spawnWorkbench` for tests that
  * depend on the process itself, such as its streams or PATH.
@@ -21,7 +17,7 @@ export async function runWorkbench(
   args: Args,
   { cwd = tmpdir(), env = {}, preparesWorkspace }: RunOptions = {},
 ): Promise<CommandResult> {
-  const { run } = await loadHarness()
+  const { run }: typeof import('./harness/main.ts') = await import(join(inject('harnesses'), 'cli.mjs'))
   return run(
     allowMissingBubblewrap(splitArgs(args)),
     cwd,

@@ -1,5 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { globSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import type { TestProject } from 'vitest/node'
 import { commandLineOptions } from '../../bin/build/bundles.mjs'
@@ -7,7 +7,7 @@ import { root } from '../../bin/build/modules.mjs'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** The folder with cli.mjs, tui.mjs and slow-grading.mjs. */
+    /** The folder with cli.mjs, tui.mjs, slow-grading.mjs, and a script for each extra that has a harness.ts. */
     harnesses: string
   }
 }
@@ -31,6 +31,10 @@ export default async function setup(project: TestProject): Promise<() => void> {
 }
 
 async function bundleHarnesses(outdir: string): Promise<void> {
+  const extras = globSync('test/extras/*/harness.ts', { cwd: root }).map((file) => [
+    basename(dirname(file)),
+    file,
+  ])
   await build({
     ...commandLineOptions,
     outdir,
@@ -41,6 +45,7 @@ async function bundleHarnesses(outdir: string): Promise<void> {
       cli: 'test/cli/harness/main.ts',
       tui: 'test/tui/harness/main.ts',
       'slow-grading': 'test/tui/harness/slow-grading.ts',
+      ...Object.fromEntries(extras),
     },
     plugins: [...commandLineOptions.plugins, sharedSandbox],
   })

@@ -5,6 +5,9 @@ import { expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createTempDir } from '../../../cli/workbench.ts'
 import { failing, passing, readCsv } from './class-fixtures.ts'
+import { reuseWorkerResults } from './reuse-workers.ts'
+
+reuseWorkerResults()
 
 const echo = '0.1 Echo What You Are Sent'
 const readRows = (cwd: string, file: string) =>

@@ -8,6 +8,9 @@ import { workspaceFiles } from '../../../../lib/course/workspace/templates.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { failing, gradeClass, gradeEcho, passing, readCsv, reexport } from './class-fixtures.ts'
+import { reuseWorkerResults } from './reuse-workers.ts'
+
+reuseWorkerResults()
 
 /** A path that ends in a slash is an empty folder. */
 type Upload = Record<string, string | Uint8Array>
@@ -74,7 +77,7 @@ it.each<[string, string, Upload]>([
   await runWorkbench('class in --task 0.1 --seed 7 --shard 1/1 --report shard', { cwd })
   await runWorkbench('class merge shard --report out', { cwd })
   expect(readCsv(cwd, 'out/gradebook.csv')).toMatchObject([{ 'Final Points': points }])
-  await runWorkbench('autograde in/ada --for gradescope --task 0.1', { cwd })
+  await runWorkbench('autograde in/ada --for gradescope --task 0.1 --seed 7', { cwd })
   const { tests } = JSON.parse(readFileSync(join(cwd, 'results.json'), 'utf8'))
   expect(String(tests[0].score ?? '')).toBe(points)
 })

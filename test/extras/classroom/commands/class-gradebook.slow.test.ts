@@ -5,6 +5,9 @@ import { expectUsageError, runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { readTree } from '../../../support/read-tree.ts'
 import { failing, listAttemptFiles, passing, readCsv } from './class-fixtures.ts'
+import { reuseWorkerResults } from './reuse-workers.ts'
+
+reuseWorkerResults()
 
 const runClass = (cwd: string, args: string) => runWorkbench(['class', ...args.split(' ')], { cwd })
 /** Leaves out the last column, which records what we wrote. */

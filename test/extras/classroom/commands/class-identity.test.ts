@@ -8,6 +8,9 @@ import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { readTree } from '../../../support/read-tree.ts'
 import { passing, readCsv } from './class-fixtures.ts'
+import { reuseWorkerResults } from './reuse-workers.ts'
+
+reuseWorkerResults()
 
 // These need no worker: the stub earns 0, and an empty program has no grade.
 const stub = readFileSync(join(import.meta.dirname, '../../../../exercises/0-warm-up/1-echo/stub.ts'), 'utf8')

@@ -5,7 +5,13 @@ import { describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { addFiles } from '../../../course/track/exercises.ts'
-import { failing, gradeEcho, listAttemptFiles, passing, readCsv, readGrades } from './class-fixtures.ts'
+import { failing, gradeClass, listAttemptFiles, passing, readCsv, readGrades } from './class-fixtures.ts'
+import { reuseWorkerResults } from './reuse-workers.ts'
+
+reuseWorkerResults()
+
+const gradeEcho = (cwd: string, ...options: string[]) =>
+  gradeClass(cwd, ['--seed', '7', '--task', '0.1', ...options])
 
 it('matches a mapped name whose accents and spaces are encoded differently', async () => {
   const name = 'Zoe\u0308 Ray'

@@ -7,6 +7,9 @@ import { collapseWhitespace, createTempDir } from '../../../cli/workbench.ts'
 import { isWindows } from '../../../support/platform.ts'
 import { readTree } from '../../../support/read-tree.ts'
 import { failing, passing, readCsv } from './class-fixtures.ts'
+import { reuseWorkerResults } from './reuse-workers.ts'
+
+reuseWorkerResults()
 
 const echo = '0.1 Echo What You Are Sent'
 const options = '--task 0.1 --seed 7 --points 0.1=10'

@@ -6,6 +6,9 @@ import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { readTree } from '../../../support/read-tree.ts'
 import { listAttemptFiles, passing, readCsv } from './class-fixtures.ts'
+import { reuseWorkerResults } from './reuse-workers.ts'
+
+reuseWorkerResults()
 
 /*
  * Each release wrote its folders with these commands. Ada passes 0.1, and Bob fails 0.1 and 1.1.
