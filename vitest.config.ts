@@ -15,7 +15,7 @@ const slowTests = ['test/**/*.slow.test.{ts,tsx}']
 const excludedByMode: Record<string, string[]> = { fast: slowTests, slow: ['**/!(*.slow).test.*'] }
 
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
-const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
+const attackTests = ['test/runtime/sandbox/attacks.slow.test.ts']
 
 /** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
 const harnessTests = [
@@ -24,11 +24,16 @@ const harnessTests = [
   'test/course/workspace/{container,copy,last-save.slow,move,place}.test.ts',
 ]
 
-/** The library's slow tests get a process each, except those of the tasks, which are many and small. */
+/**
+ * Each of these gets a process, because it mocks a module or builds large traces. A shared process keeps what each
+ * file's tests refer to, and could exceed Node's 4 GB heap.
+ */
 const heavyTests = [
-  'test/!(exercises)/**/*.slow.test.{ts,tsx}',
-  'test/exercises/*.slow.test.ts',
-  'test/exercises/syllabus/*.slow.test.ts',
+  'test/exercises/go-solutions.slow.test.ts',
+  'test/grading/heavy/*.slow.test.ts',
+  'test/runtime/build/go-build.slow.test.ts',
+  'test/runtime/sandbox/heavy-runs.slow.test.ts',
+  'test/testing/large-cluster.slow.test.ts',
 ]
 
 /** Vitest can't see what dist/ and the harnesses import, so a change to any of these reruns every selected test. */
@@ -77,7 +82,7 @@ export default defineConfig(({ mode }) => ({
         mode,
         test: {
           name: 'attacks',
-          include: isolatedTests,
+          include: attackTests,
           execArgv: ['--heap-growing-percent=20', '--max-semi-space-size=4'],
         },
       },
@@ -96,10 +101,8 @@ export default defineConfig(({ mode }) => ({
         extends: true,
         mode,
         test: {
-          // A shared process keeps what each file's tests refer to. With these files too, that exceeded Node's 4 GB heap.
           name: 'heavy library',
           include: heavyTests,
-          exclude: [...isolatedTests, ...harnessTests],
           execArgv: v8Flags,
         },
       },
@@ -109,7 +112,7 @@ export default defineConfig(({ mode }) => ({
         test: {
           name: 'library',
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: [...heavyTests, ...harnessTests],
+          exclude: [...attackTests, ...heavyTests, ...harnessTests],
           // Isolation would load the engine again for each file. Tests must undo their mocks and fake timers.
           isolate: false,
           execArgv: v8Flags,

@@ -6,8 +6,6 @@ import { version } from '../../../package.json'
 import type { CommandResult } from '../workbench.ts'
 import { createCapturingContext } from './context.ts'
 
-export { WorkerLauncher } from '../../../lib/extras/classroom/worker-launcher.ts'
-
 /** An in-process version of lib/cli/main.ts that captures the output. */
 export async function run(
   argv: string[],

@@ -21,6 +21,8 @@ it.each([
   'reports only the next program after canceling $name, with $runners runner(s) in all',
   async ({ body, runners }) => {
     const bundle = await harness.bundle(createProgram(body))
+    // Waits for any run that an earlier test has left.
+    await harness.run(createProgram(''), plan)
     const load = vi.spyOn(RunnerProcess.prototype, 'load')
     const kill = vi.spyOn(RunnerProcess.prototype, 'kill')
     // Without the watchdog, a busy machine can't get a healthy runner killed.

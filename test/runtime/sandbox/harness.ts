@@ -42,7 +42,10 @@ export function openSandbox(runners: number, dist = path.join(findPackageRoot(),
   return sandbox
 }
 
-/** Opens a harness that closes after the test file. */
+/** By size. A process's test files share them, because a new runner is slow until V8 has optimized it. They end with it. */
+const sandboxes = new Map<number, Sandbox>()
+
+/** Opens a harness whose files are deleted after the test file. */
 export async function setUpHarness(runners = 1): Promise<SandboxHarness> {
   const harness = await SandboxHarness.open(runners)
   afterAll(() => harness.close())
@@ -59,7 +62,10 @@ export class SandboxHarness {
   private constructor(task: Task, grader: Grader, runners: number) {
     this.#task = task
     this.#grader = grader
-    this.sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), runners)
+    this.sandbox = sandboxes.getOrInsertComputed(
+      runners,
+      () => new Sandbox(path.join(findPackageRoot(), 'dist'), runners),
+    )
   }
 
   static async open(runners = 1): Promise<SandboxHarness> {
@@ -143,7 +149,6 @@ export class SandboxHarness {
   }
 
   close(): void {
-    this.sandbox.close()
     rmSync(this.#folder, { recursive: true, force: true })
   }
 }
