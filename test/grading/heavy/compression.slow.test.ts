@@ -6,7 +6,7 @@ import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
 import { isLazyBody } from '../../../lib/simulator/trace/lazy-body.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
-const harness = await setUpHarness(2)
+const harness = await setUpHarness()
 
 // Only heavy runs have lazy bodies, so this forces them on ordinary programs.
 it.each(['1.5', '2.4', '4.2', '4.4'])('compressing bodies changes no report of %s', async (number) => {

@@ -9,7 +9,7 @@ import { bundleProgram } from '../../../lib/runtime/kinds/bundle.ts'
 import { defaultCaps, type ResourceCaps } from '../../../lib/simulator/trace/plan.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
-const harness = await setUpHarness(2)
+const harness = await setUpHarness()
 
 /** One cap, at a value on a log scale, so that runs stop anywhere from their first message to their last. */
 const lowerCap = <Caps extends object>(caps: Caps) =>
