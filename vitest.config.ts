@@ -64,6 +64,8 @@ export default defineConfig(({ mode }) => ({
       WORKBENCH_COMMAND: 'npx workbench',
       // Otherwise stderr would depend on how busy the machine is.
       WORKBENCH_PROGRESS_SECONDS: '0',
+      // Fewer collections make Go's compiler about 13% faster.
+      GOGC: '400',
       // With extra certificates, each Node.js process takes 80 ms longer to start. Only `npm install` needs them.
       NODE_EXTRA_CA_CERTS: '',
       REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '',

@@ -94,7 +94,13 @@ export function createCleanEnv(): NodeJS.ProcessEnv {
   const excluded =
     /^(CI|COLUMNS|NO_COLOR|FORCE_COLOR|COLORTERM|TERM|LANG|LC_.*|DEV|NODE_ENV|NODE_OPTIONS|VITEST.*)$/
   const inherited = Object.entries(process.env).filter(([name]) => !excluded.test(name))
-  return { ...Object.fromEntries(inherited), LANG: 'C.UTF-8', TERM: 'xterm-256color' }
+  return {
+    ...Object.fromEntries(inherited),
+    LANG: 'C.UTF-8',
+    TERM: 'xterm-256color',
+    // Otherwise each process compiles dist/ again.
+    NODE_COMPILE_CACHE: path.join(inject('folders'), 'compile-cache'),
+  }
 }
 
 /** Creates a folder with the given files. It's deleted after the test run. */
