@@ -36,6 +36,14 @@ const heavyTests = [
   'test/testing/large-cluster.slow.test.ts',
 ]
 
+/**
+ * Node.js loads the engine itself, because Vite turns each use of an import into a getter call. The other folders need Vite
+ * for JSX, JSON or virtual modules. `vi.mock` doesn't work on these files.
+ */
+const engineFiles = new RegExp(
+  `^${RegExp.escape(path.join(root, 'lib').replaceAll(path.sep, '/'))}/(?!extras|cli|testing|tui|runtime/(runner|inspector))`,
+)
+
 /** Vitest can't see what dist/ and the harnesses import, so a change to any of these reruns every selected test. */
 const bundledFiles = [...sourceFiles, `{${sourceFolders}}/**`, 'test/**/!(*.test.ts|*.test.tsx)']
 
@@ -95,6 +103,7 @@ export default defineConfig(({ mode }) => ({
           name: 'commands and screens',
           include: harnessTests,
           globalSetup: ['test/support/harnesses.ts'],
+          server: { deps: { external: [engineFiles] } },
           isolate: false,
           execArgv: v8Flags,
         },
@@ -115,6 +124,7 @@ export default defineConfig(({ mode }) => ({
           name: 'library',
           include: ['test/**/*.test.{ts,tsx}'],
           exclude: [...attackTests, ...heavyTests, ...harnessTests],
+          server: { deps: { external: [engineFiles] } },
           // Isolation would load the engine again for each file. Tests must undo their mocks and fake timers.
           isolate: false,
           execArgv: v8Flags,
