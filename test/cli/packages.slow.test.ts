@@ -2,13 +2,9 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { repository } from '../package/npm.ts'
-import { setUpHarness } from '../runtime/sandbox/harness.ts'
-import { gradeEachScenario } from '../support/grade-each-scenario.ts'
 import { yjsSet } from '../support/yjs-set.ts'
 import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir } from './workbench.ts'
-
-const harness = await setUpHarness()
 
 const buildEchoNode = (snippet: string) => `require('node:readline')
   .createInterface({ input: process.stdin })
@@ -127,10 +123,9 @@ it.each([
   expect(error).toMatch(message)
 })
 
-it("passes each of task 4.1's scenarios with a Yjs program", async () => {
+it('passes task 4.1 with a Yjs program', async () => {
   const cwd = createTempDir({ 'yjs-set.ts': yjsSet })
   symlinkSync(join(repository, 'node_modules'), join(cwd, 'node_modules'), 'junction')
-  const options = await harness.createGradeOptions('4.1')
-  const { report } = await gradeEachScenario({ ...options, file: join(cwd, 'yjs-set.ts') })
+  const { report } = await gradeAsJson(['4.1', '--file', 'yjs-set.ts'], { cwd })
   expect(report.verdict).toBe('passed')
 })

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import { hashBundle } from '../../../lib/runtime/kinds/bundle.ts'
 import { listEventLines } from '../../analysis/explain/shown-lines.ts'
-import { gradeEachScenario } from '../../support/grade-each-scenario.ts'
 import { readProgram } from '../../support/program-files.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
 import { getLogs, setUpHarness } from './harness.ts'
@@ -22,9 +21,9 @@ async function runHandler(declarations: string, body: string, read = '[]') {
   return trace
 }
 
-it.each(['4.3-entry-class.ts', '1.3-set-tojson.js'])('%s passes each scenario', async (name) => {
+it.each(['4.3-entry-class.ts', '1.3-set-tojson.js'])('%s passes', async (name) => {
   const options = await harness.createGradeOptions(name.slice(0, 3), readProgram(name), name)
-  expect((await gradeEachScenario(options)).report.verdict).toBe('passed')
+  expect((await grade(options)).report.verdict).toBe('passed')
 })
 
 it.each([
