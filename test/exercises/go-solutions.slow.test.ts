@@ -5,13 +5,10 @@ import { describe, expect, it } from 'vitest'
 import { allTasks } from '../../lib/course/track/load.ts'
 import { findPackageRoot, readExerciseFile } from '../../lib/course/track/root.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
-import { grade } from '../../lib/grading/grade/grade.ts'
-import { failedChecks } from '../../lib/report/report.ts'
+import type { Report } from '../../lib/report/report.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
-import { track } from '../cli/workbench.ts'
-import { setUpHarness } from '../runtime/sandbox/harness.ts'
+import { spawnWorkbench, track } from '../cli/workbench.ts'
 
-const harness = await setUpHarness()
 const cwd = join(findPackageRoot(), 'solutions')
 
 /** The stars that the lesson's design earns in TypeScript, apart from 2.4's and 3.3's, which need long strings. */
@@ -39,10 +36,12 @@ describe.skipIf(!(await hasGoToolchain()))('the Go solutions', () => {
   })
 
   it.each(allTasks(track))("pass $number, with the TypeScript solution's stars", async (task) => {
-    const options = await harness.createGradeOptions(task.number)
-    const { report } = await grade({ ...options, file: solutionFile(task, 'go') })
-    const stars = report.checks.filter(({ required, status }) => !required && status === 'passed')
-    expect(report.verdict, report.fatalError || failedChecks(report)[0]?.message).toBe('passed')
+    const args = ['grade', task.number, '--file', solutionFile(task, 'go'), '--json']
+    const { code, stdout, stderr } = await spawnWorkbench(args)
+    expect(code, stderr + stdout).toBe(0)
+    const { verdict, checks }: Report = JSON.parse(stdout).reports[0]
+    const stars = checks.filter(({ required, status }) => !required && status === 'passed')
+    expect(verdict).toBe('passed')
     expect(stars.map(({ id }) => id)).toEqual(earnedStars[task.number] ?? [])
   })
 })
