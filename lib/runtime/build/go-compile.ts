@@ -5,6 +5,7 @@ import path from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import type { GoBundle } from '../program/bundle.ts'
 import { type GoSettings, go, skipVcs, wasmTarget } from './go-command.ts'
+import { shortenJumps } from './go-jumps.ts'
 import { type FindOrigin, markPackages } from './go-markers.ts'
 import { type Overlay, patchStandardLibrary } from './go-overlay.ts'
 
@@ -74,9 +75,10 @@ export async function compileWasm(
     if (patches.size === 0 || hasErrorOutsideStandardLibrary(error.stderr ?? '', packages)) throw error
     return buildWith(new Map())
   })
-  const code = await readFile(built, 'base64')
+  const wasm = await readFile(built)
   await rename(built, output)
-  return { code, glue, sources, sourceHash }
+  shortenJumps(wasm)
+  return { code: wasm.toString('base64'), glue, sources, sourceHash }
 }
 
 /** Go's own interface between WebAssembly and JavaScript must come from the version that builds the program. */

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import path from 'node:path'
 import { isUint8Array } from 'node:util/types'
-import { promiseHooks, setFlagsFromString } from 'node:v8'
+import { promiseHooks } from 'node:v8'
 import vm from 'node:vm'
 import goSource from 'virtual:go'
 import nodeJsSource from 'virtual:node-js'
@@ -261,8 +261,6 @@ export class RealmProgram implements NodeProgram {
 
 /** Removes the module's prototype, which would expose host objects to the program. */
 function compileWasmModule(wasm: Buffer): object {
-  // Delay optimization: most runs end before it pays off.
-  setFlagsFromString('--wasm-tiering-budget=200000000')
   return Object.setPrototypeOf(new Module(wasm), null)
 }
 

@@ -122,6 +122,16 @@ describe.skipIf(!(await hasGoToolchain()))('a Go build', { timeout: 600_000 }, (
     expect(binaries.map((binary) => binary.includes('__workbench'))).toEqual([true, false])
   })
 
+  it("shortens the jumps in Go's output, which stays as it is in the cache", async () => {
+    const { code } = await bundleOrThrow(path.join(createTempDir({ 'main.go': empty }), 'main.go'))
+    const output = listBuilds().at(-1)?.[0][2] ?? ''
+    const cached = readFileSync(output.replace(/\.wasm-.*/, '.wasm'))
+    const edits = Buffer.from(code, 'base64').filter((byte, index) => byte !== cached[index])
+    // Go's runtime alone has about ten thousand forward jumps, in more than a megabyte.
+    expect(edits.length).toBeGreaterThan(5000)
+    expect(edits.length).toBeLessThan(50_000)
+  })
+
   it("takes an error's column from the learner's source, and doesn't try without the patches", async () => {
     const line = 'func main() { x := 1; if x > 0 { x = missing } }'
     const folder = createTempDir({
