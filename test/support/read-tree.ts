@@ -1,9 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 
+/** The relative path and the text of each file under `folder`, sorted by path. */
 export function readTree(folder: string): string[][] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => [name, readFileSync(join(parentPath, name), 'utf8')])
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .map((file) => [relative(folder, file), readFileSync(file, 'utf8')])
     .sort()
 }

@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { join } from 'node:path'
 import { beforeAll, inject, vi } from 'vitest'
 import type { WorkerResult } from '../../../../lib/extras/classroom/worker-launcher.ts'
+import { readTree } from '../../../support/read-tree.ts'
 
 const results = new Map<string, WorkerResult>()
 
@@ -15,19 +15,11 @@ export function reuseWorkerResults(): void {
     const { prototype } = harness.WorkerLauncher
     const runWorker = prototype.run
     const spy = vi.spyOn(prototype, 'run').mockImplementation(async function (this: typeof prototype, input) {
-      const key = JSON.stringify({ ...input, task: input.task.number, root: readFiles(input.root) })
+      const key = JSON.stringify({ ...input, task: input.task.number, root: readTree(input.root) })
       const result = results.get(key) ?? (await runWorker.call(this, input))
       if (result.kind === 'graded') results.set(key, result)
       return structuredClone(result)
     })
     return () => spy.mockRestore()
   })
-}
-
-function readFiles(root: string): string[][] {
-  return readdirSync(root, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name))
-    .map((file) => [relative(root, file), readFileSync(file, 'latin1')])
-    .sort()
 }
