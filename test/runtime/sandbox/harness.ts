@@ -48,7 +48,7 @@ const sandboxes = new Map<number, Sandbox>()
 /** Opens a harness whose files are deleted after the test file. */
 export async function setUpHarness(runners = 1): Promise<SandboxHarness> {
   const harness = await SandboxHarness.open(runners)
-  afterAll(() => harness.close())
+  afterAll(() => harness.deleteFiles())
   return harness
 }
 
@@ -148,7 +148,7 @@ export class SandboxHarness {
     writeFileSync(path.join(this.#folder, name), text)
   }
 
-  close(): void {
+  deleteFiles(): void {
     rmSync(this.#folder, { recursive: true, force: true })
   }
 }
