@@ -13,11 +13,16 @@ const isBelow = (limit: number) => [0x20, 1, 0x41, limit, 0x48]
 /** A function as Go lays it out, with these three basic blocks. Its parameter is the index of the first one to run. */
 function assemble(first: Code, second: Code, third: Code) {
   const table = [block, block, block, 0x20, 0, 0x0e, 2, 0, 1, 2]
-  const body = flatten([1, 1, 0x7f, loop, table, end, first, end, second, end, third, end, 0x20, 1, end])
+  // Go copies its stack pointer to local 1, and leaves the outer block to switch goroutines.
+  const prologue = [1, 1, 0x7f, 0x23, 0, 0x21, 1, block, loop]
+  const body = flatten([prologue, table, end, first, end, second, end, third, end, end, 0x20, 1, end])
   const size = (length: number) => [(length & 0x7f) | 0x80, length >> 7]
   const sections = [
     [1, 6, 1, 0x60, 1, 0x7f, 1, 0x7f],
     [3, 2, 1, 0],
+    [4, 4, 1, 0x70, 0, 1],
+    [5, 3, 1, 0, 1],
+    [6, 6, 1, 0x7f, 1, 0x41, 0, 0x0b],
     [7, 5, 1, 1, 'f'.charCodeAt(0), 0, 0],
     [10, size(body.length + 3), 1, size(body.length), body],
   ]
@@ -49,6 +54,21 @@ it('pads a label that gets shorter', () => {
   const wasm = shorten(assemble(nest(0x80, 1), add(2), add(4)))
   expect(wasm).toEqual(assemble(nest(0xff, 0), add(2), add(4)))
   expect(run(wasm, 0)).toBe(4)
+})
+
+const zero = [0x41, 0]
+
+it.each([
+  ['f32.const', [0x43, 0, 0, 0, 0x0b, 0x1a]],
+  ['i64.const', [0x42, 0x80, 0x0b, 0x1a]],
+  ['i32.store', [zero, zero, 0x36, 2, 0x0b]],
+  ['call_indirect', [zero, zero, 0x11, 0, 0, 0x1a]],
+  ['memory.copy', [zero, zero, zero, 0xfc, 0x0a, 0, 0]],
+  ['memory.fill', [zero, zero, zero, 0xfc, 0x0b, 0]],
+])('finds a jump after %s', (_, code) => {
+  const wasm = shorten(assemble([code, jump(2, 2)], add(2), add(4)))
+  expect(validate(wasm)).toBe(true)
+  expect(wasm).toEqual(assemble([code, jump(2, 1)], add(2), add(4)))
 })
 
 it.each([
