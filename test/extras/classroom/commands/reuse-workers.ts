@@ -15,7 +15,7 @@ export function reuseWorkerResults(): void {
     const { prototype } = harness.WorkerLauncher
     const runWorker = prototype.run
     const spy = vi.spyOn(prototype, 'run').mockImplementation(async function (this: typeof prototype, input) {
-      const key = JSON.stringify({ ...input, task: input.task.number, root: readTree(input.root) })
+      const key = JSON.stringify({ ...input, task: input.task.number, root: readTree(input.root, 'latin1') })
       const result = results.get(key) ?? (await runWorker.call(this, input))
       if (result.kind === 'graded') results.set(key, result)
       return structuredClone(result)
