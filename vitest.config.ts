@@ -17,9 +17,6 @@ const excludedByMode: Record<string, string[]> = { fast: slowTests, slow: ['**/!
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
 const attackTests = ['test/runtime/sandbox/attacks.slow.test.ts']
 
-/** The longest file by far. It starts first, and grades on one warm runner while the other workers take the rest. */
-const goSolutionTests = ['test/exercises/go-solutions.slow.test.ts']
-
 /** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
 const harnessTests = [
   'test/{cli,tui}/**/*.test.{ts,tsx}',
@@ -32,6 +29,7 @@ const harnessTests = [
  * file's tests refer to, and could exceed Node's 4 GB heap.
  */
 const heavyTests = [
+  'test/exercises/go-solutions.slow.test.ts',
   'test/grading/heavy/*.slow.test.ts',
   'test/runtime/build/go-build.slow.test.ts',
   'test/runtime/sandbox/heavy-runs.slow.test.ts',
@@ -88,16 +86,6 @@ export default defineConfig(({ mode }) => ({
     // Each project loads this file again, and would otherwise get the default mode.
     // Projects run in alphabetical order. The library's many short files come last, so no core idles at the end.
     projects: [
-      {
-        extends: true,
-        mode,
-        test: {
-          name: 'all Go solutions',
-          include: goSolutionTests,
-          globalSetup: ['test/support/harnesses.ts'],
-          execArgv: v8Flags,
-        },
-      },
       // Without these flags, peak memory would mostly measure how much garbage this version of V8 tolerates.
       {
         extends: true,
@@ -135,7 +123,7 @@ export default defineConfig(({ mode }) => ({
         test: {
           name: 'library',
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: [...goSolutionTests, ...attackTests, ...heavyTests, ...harnessTests],
+          exclude: [...attackTests, ...heavyTests, ...harnessTests],
           server: { deps: { external: [engineFiles] } },
           // Isolation would load the engine again for each file. Tests must undo their mocks and fake timers.
           isolate: false,

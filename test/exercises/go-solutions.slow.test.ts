@@ -7,8 +7,7 @@ import { findPackageRoot, readExerciseFile } from '../../lib/course/track/root.t
 import { solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-command.ts'
-import { runWorkbench } from '../cli/in-process.ts'
-import { track } from '../cli/workbench.ts'
+import { spawnWorkbench, track } from '../cli/workbench.ts'
 
 const cwd = join(findPackageRoot(), 'solutions')
 
@@ -29,7 +28,7 @@ it("builds the solutions with the Go version and the library of a learner's modu
   expect(read('go.sum')).toBe(readExerciseFile('go/go.sum'))
 })
 
-describe.skipIf(!(await hasGoToolchain()))('the Go solutions', { timeout: 900_000 }, () => {
+describe.skipIf(!(await hasGoToolchain()))('the Go solutions', () => {
   it('need no changes from gofmt or go vet', () => {
     const clean = { status: 0, stdout: '', stderr: '' }
     expect(spawnSync('gofmt', ['-d', '.'], { cwd, encoding: 'utf8' })).toMatchObject(clean)
@@ -38,7 +37,7 @@ describe.skipIf(!(await hasGoToolchain()))('the Go solutions', { timeout: 900_00
 
   it.each(allTasks(track))("pass $number, with the TypeScript solution's stars", async (task) => {
     const args = ['grade', task.number, '--file', solutionFile(task, 'go'), '--json']
-    const { code, stdout, stderr } = await runWorkbench(args)
+    const { code, stdout, stderr } = await spawnWorkbench(args)
     expect(code, stderr + stdout).toBe(0)
     const { verdict, checks }: Report = JSON.parse(stdout).reports[0]
     const stars = checks.filter(({ required, status }) => !required && status === 'passed')
