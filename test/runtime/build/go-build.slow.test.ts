@@ -127,7 +127,7 @@ describe.skipIf(!(await hasGoToolchain()))('a Go build', { timeout: 600_000 }, (
     const output = listBuilds().at(-1)?.[0][2] ?? ''
     const cached = readFileSync(output.replace(/\.wasm-.*/, '.wasm'))
     const edits = Buffer.from(code, 'base64').filter((byte, index) => byte !== cached[index])
-    // Go's runtime alone has about ten thousand forward jumps, in more than a megabyte.
+    // Even an empty program has the runtime's jumps. Editing one changes only its label.
     expect(edits.length).toBeGreaterThan(5000)
     expect(edits.length).toBeLessThan(50_000)
   })
