@@ -60,6 +60,7 @@ const zero = [0x41, 0]
 
 it.each([
   ['f32.const', [0x43, 0, 0, 0, 0x0b, 0x1a]],
+  ['f64.const', [0x44, Array(7).fill(0), 0x0b, 0x1a]],
   ['i64.const', [0x42, 0x80, 0x0b, 0x1a]],
   ['i32.store', [zero, zero, 0x36, 2, 0x0b]],
   ['call_indirect', [zero, zero, 0x11, 0, 0, 0x1a]],
