@@ -3,6 +3,7 @@ import path from 'node:path'
 import { parseGoMinorVersion } from '../../common/go-version.ts'
 import { ioPatches } from './go-io-patches.ts'
 import { jsonPatches } from './go-json-patches.ts'
+import { stackPatches } from './go-stack-patches.ts'
 
 /** The patches depend on Go's internals, so a newer Go builds without them until they've been tested with it. */
 const newestTestedMinorVersion = 27
@@ -18,7 +19,7 @@ export async function patchStandardLibrary({ GOROOT, GOMODCACHE, GOVERSION }: To
   // Go refuses to replace files in the module cache, where it keeps the toolchains that it downloads.
   if (GOROOT.startsWith(path.join(GOMODCACHE, path.sep))) return new Map()
   const overlay: Overlay = new Map()
-  for (const { file, edits, additions = '' } of [...ioPatches, ...jsonPatches]) {
+  for (const { file, edits, additions = '' } of [...ioPatches, ...jsonPatches, ...stackPatches]) {
     const original = path.join(GOROOT, 'src', file)
     const source = await readFile(original, 'utf8').catch(() => '')
     if (edits.some(({ from }) => source.split(from).length !== 2)) return new Map()

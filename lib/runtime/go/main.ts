@@ -2,8 +2,9 @@ import type { NodePort } from '../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import { StdioNode } from '../../simulator/node/stdio-node.ts'
 import { goPanic, protocolViolation } from '../../simulator/protocol/parse-line.ts'
-import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
+import { getHandlerLabel, startupLabel, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
 import type { GoContext, MessageReceiver, ProgramFactory } from '../realm/bridge.ts'
+import { describeError, getStack, stackOverflowMessage } from '../realm/errors.ts'
 import { createNanosecondClock } from '../realm/nanosecond-clock.ts'
 import { describeGoExit } from './exit.ts'
 import { LineReader } from './line-reader.ts'
@@ -63,7 +64,12 @@ export function runGo(
       })
       port.fail({ message: `${port.id} ${detail}`, stack }, stack === '' ? protocolViolation : goPanic)
     },
-    onError: (error) => port.fail(error, activity),
+    onError(error) {
+      // V8's stack is far smaller than a goroutine's. Only ../build/go-stack-patches.ts lets a program outgrow it.
+      if (describeError(error) === `RangeError: ${stackOverflowMessage}`)
+        port.fail({ message: 'recursion this deep', stack: getStack(error) }, unsupportedFeatureLabel)
+      else port.fail(error, activity)
+    },
   })
   node.start()
   return {

@@ -1,5 +1,7 @@
 const ErrorConstructor = Error
 
+export const stackOverflowMessage = 'Maximum call stack size exceeded'
+
 /** Describes any thrown value. Never throws, even if the value's getters do. */
 export function describeError(error: unknown): string {
   try {

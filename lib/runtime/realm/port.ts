@@ -2,7 +2,7 @@ import type { NodePort } from '../../simulator/node/port.ts'
 import { copyBody } from '../../simulator/protocol/json-copy.ts'
 import type { HostBridge } from './bridge.ts'
 import { copyNodeIds } from './cluster-copies.ts'
-import { describeError, getStack } from './errors.ts'
+import { describeError, getStack, stackOverflowMessage } from './errors.ts'
 
 // Captured before the program can replace them.
 const ErrorConstructor = Error
@@ -10,7 +10,6 @@ const TypeErrorConstructor = TypeError
 const RangeErrorConstructor = RangeError
 // Avoids `instanceof`, which the program can override with Symbol.hasInstance.
 const isRealmObject = Object.prototype.isPrototypeOf.bind(Object.prototype)
-const stackOverflowMessage = 'Maximum call stack size exceeded'
 const maxDiscardedReplyBytes = 10_000
 
 /** A node's way out of the realm. It copies what it sends, so that the host never holds the program's objects. */

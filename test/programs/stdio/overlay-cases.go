@@ -10,6 +10,7 @@ import (
 	"log"
 	"math/rand"
 	"os"
+	"runtime/debug"
 	"strings"
 	"sync"
 	"testing/iotest"
@@ -118,6 +119,32 @@ func spin() (counts []int) {
 	return
 }
 
+func countCalls(left int) int {
+	if left == 0 {
+		return 0
+	}
+	return countCalls(left-1) + 1
+}
+
+// Each frame is larger than the part of a stack that the patches let V8 hold.
+func countLargeCalls(left int) int {
+	var frame [50_000]byte
+	frame[left] = 1
+	if left == 0 {
+		return 0
+	}
+	return countLargeCalls(left-1) + int(frame[left])
+}
+
+// The second descent finds a stack that has already grown. The flag shows whether another goroutine ran meanwhile.
+func recurse() []any {
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	hasYielded := false
+	countCalls(200_000)
+	go func() { hasYielded = true }()
+	return []any{countCalls(200_000), hasYielded}
+}
+
 func main() {
 	for input := bufio.NewScanner(os.Stdin); input.Scan(); {
 		var request struct {
@@ -133,6 +160,12 @@ func main() {
 			body["result"] = interleave()
 		case "spin":
 			body["result"] = spin()
+		case "recurse":
+			body["result"] = recurse()
+		case "large frames":
+			body["result"] = countLargeCalls(500)
+		case "recurse forever":
+			countCalls(-1)
 		case "deadlock":
 			log.Print("blocking")
 			<-make(chan int)

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { getExitReason } from '../../../lib/report/exit-reason.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import { hasGoToolchain, readGoSettings } from '../../../lib/runtime/build/go-command.ts'
 import { compileWasm } from '../../../lib/runtime/build/go-compile.ts'
@@ -83,6 +84,26 @@ describe.skipIf(!(await hasGoToolchain()))(
 
     it("let a loop that only logs end when it's told to", async () => {
       expect(Math.max(...((await runBoth('spin')) as number[]))).toBeLessThan(100)
+    })
+
+    it('let a recursion outgrow the stack of V8, without running other goroutines', async () => {
+      expect((await run(patched, 'recurse')).result).toEqual([200_000, false])
+      expect(await runBoth('large frames')).toBe(500)
+    })
+
+    it('stop an infinite recursion at its line', async () => {
+      const line = source.split('\n').findIndex((text) => text.includes('func countCalls')) + 1
+      expect((await run(patched, 'recurse forever')).end).toMatchObject({
+        error: 'n1 crashed: stack overflow (over 16 MB, in over 20,000 nested calls)',
+        location: { line },
+      })
+    })
+
+    it('are needed for a verdict on a deep recursion', async () => {
+      expect(getExitReason((await run(unpatched, 'recurse')).end, 'main.go')).toMatchObject({
+        isUnsupported: true,
+        fatalError: expect.stringMatching(/recursion this deep.*--real/),
+      })
     })
 
     it('report a deadlock after a write', async () => {
