@@ -7,9 +7,8 @@ import type { GoPatch } from './go-patch.ts'
 /** How much of a goroutine's stack can be on V8's. A small frame takes many times as much room there. */
 const windowBytes = 32_768
 
-/** A stack overflows past both of these. Go's own limit, 1 GB, exceeds a runner's memory, and takes too long to reach. */
-const maxStack = { megabytes: 16, calls: 20_000 }
-const overflow = `stack overflow (over ${maxStack.megabytes} MB, in over ${maxStack.calls.toLocaleString('en-US')} nested calls)`
+/** Go's own limit, 1 GB, exceeds a runner's memory. A stack doubles as it grows, so it needs twice this much. */
+const maxStackMb = 64
 
 const stackEnd = 'I64Load (g_stack+stack_lo)(g); I64Const $const_stackGuard; I64Add'
 const windowEnd = `Get SP; I64ExtendI32U; I64Const $${windowBytes}; I64Sub
@@ -39,13 +38,11 @@ func unwindHostStack(gp *g) {
 	gogo(&gp.sched)
 }
 
-func checkStackDepth(gp *g) {
-	var u unwinder
-	u.init(gp, 0)
-	for calls := 0; u.valid(); u.next() {
-		if calls++; calls > ${maxStack.calls} {
-			throw("${overflow}")
-		}
+// The collector resets the guard without unwinding. On a large stack, this makes the next call unwind.
+func resetStackGuard(gp *g) {
+	gp.stackguard0 = gp.stack.lo + stackGuard
+	if gp.stack.hi-gp.stack.lo > ${windowBytes} {
+		gp.stackguard0 = gp.stack.hi - 1
 	}
 }
 `
@@ -69,9 +66,14 @@ export const stackPatches: GoPatch[] = [
       },
       {
         from: 'if newsize > maxstacksize ||',
-        to: `if oldsize >= ${maxStack.megabytes}<<20 { checkStackDepth(gp) }; $&`,
+        to: `if newsize > ${maxStackMb}<<20 { throw("stack overflow (over ${maxStackMb} MB)") }; $&`,
       },
+      { from: 'gp.stackguard0 = new.lo + stackGuard', to: 'resetStackGuard(gp)' },
     ],
     additions: stackAdditions,
+  },
+  {
+    file: 'runtime/preempt.go',
+    edits: [{ from: 'gp.stackguard0 = gp.stack.lo + stackGuard', to: 'resetStackGuard(gp)' }],
   },
 ]

@@ -145,6 +145,28 @@ func recurse() []any {
 	return []any{countCalls(200_000), hasYielded}
 }
 
+type link struct {
+	next    *link
+	padding [20]int
+}
+
+// Allocates enough to start collections, in which the goroutine scans its own stack.
+func buildList(length int) *link {
+	if length == 0 {
+		return nil
+	}
+	head := new(link)
+	head.next = buildList(length - 1)
+	return head
+}
+
+func measureList(head *link) (length int) {
+	for ; head != nil; head = head.next {
+		length++
+	}
+	return
+}
+
 func main() {
 	for input := bufio.NewScanner(os.Stdin); input.Scan(); {
 		var request struct {
@@ -162,6 +184,8 @@ func main() {
 			body["result"] = spin()
 		case "recurse":
 			body["result"] = recurse()
+		case "allocate":
+			body["result"] = measureList(buildList(100_000))
 		case "large frames":
 			body["result"] = countLargeCalls(500)
 		case "recurse forever":

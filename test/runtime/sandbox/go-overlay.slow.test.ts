@@ -91,10 +91,14 @@ describe.skipIf(!(await hasGoToolchain()))(
       expect(await runBoth('large frames')).toBe(500)
     })
 
+    it('let a deep recursion continue after a collection', async () => {
+      expect((await run(patched, 'allocate')).result).toBe(100_000)
+    })
+
     it('stop an infinite recursion at its line', async () => {
       const line = source.split('\n').findIndex((text) => text.includes('func countCalls')) + 1
       expect((await run(patched, 'recurse forever')).end).toMatchObject({
-        error: 'n1 crashed: stack overflow (over 16 MB, in over 20,000 nested calls)',
+        error: 'n1 crashed: stack overflow (over 64 MB)',
         location: { line },
       })
     })
