@@ -7,13 +7,16 @@ type GoExit = { code: number; tail: string; lastInput: string; library: LibraryL
 /** Go's `bufio.MaxScanTokenSize`. A line and its newline must fit in it. */
 const maxScannedBytes = 65_536
 
+/** Go prints the innermost frame first, but ../runner/truncate.ts would keep the end of a longer trace. */
+const maxStackLength = 16_000
+
 /** The library logs these too. They belong in the logs, but they never say why a program exited. */
 const libraryWarning = /Ignoring reply to \d+ with no callback/
 
 /** Extracts the exit reason and stack trace from a Go program's output. */
 export function describeGoExit(exit: GoExit): { detail: string; stack: string } {
   const { detail, stack } = parseExit(exit)
-  return { detail: detail + explainLongInput(exit, detail), stack }
+  return { detail: detail + explainLongInput(exit, detail), stack: stack.slice(0, maxStackLength) }
 }
 
 function parseExit({ code, tail }: GoExit): { detail: string; stack: string } {

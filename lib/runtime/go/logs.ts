@@ -3,8 +3,10 @@ import type { GoContext } from '../realm/bridge.ts'
 import { nullFd } from './files.ts'
 import { LineReader } from './line-reader.ts'
 
-/** Large enough for a stack trace with many goroutines. */
+/** How much of a line, and of the output from before the latest input, can explain an exit. */
 const tailLength = 16_000
+/** A crash prints its reason, and then up to 100 frames of each goroutine. */
+const maxCrashLength = 1_000_000
 
 /** Turns what a Go node writes to stderr and to files into its logs. */
 export class GoLogs {
@@ -22,6 +24,12 @@ export class GoLogs {
     const createReader = () => new LineReader(context.decodeUtf8, (line) => this.#addLine(line), tailLength)
     this.#stderr = createReader()
     this.#files = createReader()
+  }
+
+  /** Call it for each line that is written to the node's stdin. */
+  expectInput(): void {
+    this.library.expectInput()
+    this.#trimTail(tailLength)
   }
 
   write(fd: number, bytes: Uint8Array): void {
@@ -42,9 +50,13 @@ export class GoLogs {
   #addLine(line: string): void {
     const isRoutine = this.library.matches(line)
     if (!isRoutine) {
-      if (this.#tail.length > 2 * tailLength) this.#tail = this.#tail.slice(-tailLength)
+      this.#trimTail(maxCrashLength)
       this.#tail += `${line.slice(0, tailLength)}\n`
     }
     if (!isRoutine || this.#context.keepsLibraryLogs) this.#context.offerLog(line)
+  }
+
+  #trimTail(length: number): void {
+    if (this.#tail.length > 2 * length) this.#tail = this.#tail.slice(-length)
   }
 }

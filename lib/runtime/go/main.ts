@@ -37,7 +37,7 @@ export function runGo(
     writeLine(line, type) {
       activity = getHandlerLabel(type)
       lastInput = line
-      logs.library.expectInput()
+      logs.expectInput()
       if (!isReading) timers.beginEvent()
       machine.writeStdin(`${line}\n`)
     },

@@ -189,6 +189,10 @@ func main() {
 		case "large frames":
 			body["result"] = countLargeCalls(500)
 		case "recurse forever":
+			// The crash lists all of these after its reason.
+			for i := 0; i < 300; i++ {
+				go func() { select {} }()
+			}
 			countCalls(-1)
 		case "deadlock":
 			log.Print("blocking")

@@ -95,7 +95,7 @@ describe.skipIf(!(await hasGoToolchain()))(
       expect((await run(patched, 'allocate')).result).toBe(100_000)
     })
 
-    it('stop an infinite recursion at its line', async () => {
+    it('stop an infinite recursion at its line, however many goroutines there are', async () => {
       const line = source.split('\n').findIndex((text) => text.includes('func countCalls')) + 1
       expect((await run(patched, 'recurse forever')).end).toMatchObject({
         error: 'n1 crashed: stack overflow (over 64 MB)',
