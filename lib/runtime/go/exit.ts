@@ -20,13 +20,15 @@ export function describeGoExit(exit: GoExit): { detail: string; stack: string } 
 }
 
 function parseExit({ code, tail }: GoExit): { detail: string; stack: string } {
-  const stackStart = tail.search(/^goroutine \d+ .*:$/m)
-  const [log, stack] = stackStart === -1 ? [tail, ''] : [tail.slice(0, stackStart), tail.slice(stackStart)]
-  const [, kind, reason] = /^(panic|fatal error): (.*)/m.exec(log) ?? []
-  if (reason !== undefined)
-    return { detail: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason.replace(/!$/, '')}`, stack }
-  // `os.Exit` prints no stack trace, so any in the log is about something else.
   const last = tail.split('\n').findLast((line) => line.trim() !== '' && !libraryWarning.test(line))
+  // A program can print a panic that it recovers from, and go on. Go's own report comes last, and it exits with 2.
+  const crash = [...tail.matchAll(/^(panic|fatal error): (.*)/gm)].at(-1)
+  if (crash && (code === 2 || /^\t.+\.go:\d+/.test(last ?? ''))) {
+    const [, kind, reason = ''] = crash
+    const [stack = ''] = /^goroutine \d+ .*:$[\s\S]*/m.exec(tail.slice(crash.index)) ?? []
+    return { detail: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason.replace(/!$/, '')}`, stack }
+  }
+  // `os.Exit` prints no stack trace, so any in the log is about something else.
   const summary = `exited with code ${code}`
   return { detail: last === undefined ? summary : `${summary} after logging: ${last.trim()}`, stack: '' }
 }
