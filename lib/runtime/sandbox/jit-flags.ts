@@ -10,7 +10,6 @@ export const runnerJitFlags = [
   '--no-turbo-loop-peeling',
   // Only for a command line: V8 aborts if this limit shrinks while it's optimizing a function in the background.
   '--max-inlined-bytecode-size=80',
-  // For Go. Most functions don't run long enough to repay an earlier optimization. Turning inlining off would save a
-  // little more, but could halve the depth that a recursion can reach.
+  // For Go. Most functions don't run long enough to repay an earlier optimization.
   '--wasm-tiering-budget=40000000',
 ]
